@@ -71,7 +71,10 @@ record Assignment(
       String track,
       Predicate<String> isInClass) {
     CourseModule guided =
-        course.teaching(week).orElseThrow(() -> Refusal.of("there is no week %d; the weeks go %s", week, weeks(course)));
+        course
+            .teaching(week)
+            .orElseThrow(
+                () -> Refusal.of("there is no week %d; the weeks go %s", week, weeks(course)));
     CourseModule project = CourseModule.project(course.root());
     List<CourseModule> modules =
         switch (track) {

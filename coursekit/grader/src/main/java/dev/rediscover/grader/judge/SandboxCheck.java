@@ -28,13 +28,14 @@ public final class SandboxCheck {
   /// @throws IllegalArgumentException with the instructor's alternatives
   public static void require(Path root, GradeOptions options) {
     var paths = new LinkedHashMap<String, Path>();
-    Stream.of(entry("submissions", options.submissions),
+    Stream.of(
+            entry("submissions", options.submissions),
             entry("report", options.report),
             entry("grading", options.grading),
             entry("roster", options.roster),
             entry("extensions", options.extensions))
         .filter(option -> !option.getValue().isEmpty())
-.forEach(option -> paths.put(option.getKey(), RealPaths.ofOption(option.getValue())));
+        .forEach(option -> paths.put(option.getKey(), RealPaths.ofOption(option.getValue())));
     if (Sandbox.ofThisMachine().isolates()) {
       var view = new FileView();
       Toolchains.system().forEach(view::show);
@@ -48,7 +49,6 @@ public final class SandboxCheck {
       throw new IllegalArgumentException(refusal(options, paths));
     }
   }
-
 
   private static void requireHidden(Path path, FileView view) {
     if (view.shows(path)) {
@@ -90,14 +90,16 @@ public final class SandboxCheck {
       docker.add("-v " + CourseCommand.quoted(path + ":/" + option));
       grade.add("--" + option + " " + CourseCommand.quoted(inside));
     });
-    Stream.of(entry("track", options.track),
+    Stream.of(
+            entry("track", options.track),
             entry("from", options.from),
             entry("stage", options.stage),
             entry("cohort", options.cohort()),
             entry("alike", options.checksSimilarity ? "yes" : ""),
             entry("workers", options.workers.given()))
         .filter(one -> !one.getValue().isEmpty())
-.forEach(one -> grade.add("--" + one.getKey() + " " + CourseCommand.quoted(one.getValue())));
+        .forEach(
+            one -> grade.add("--" + one.getKey() + " " + CourseCommand.quoted(one.getValue())));
     docker.addAll(grade);
     return docker;
   }

@@ -139,7 +139,10 @@ public final class Workbench implements AutoCloseable {
     MemoryCompiler.Compiled compiled = new MemoryCompiler().compile(sources, classpath);
     if (!compiled.error().isEmpty()) {
       throw new IllegalStateException(
-          "the tests of " + module.name() + " don't compile; is a library of theirs missing in coursekit/grader/pom.xml?\n"
+          "the tests of "
+              + module.name()
+              + " don't compile; is a library of theirs missing in"
+              + " coursekit/grader/pom.xml?\n"
               + compiled.error().indent(4));
     }
     TemporaryFiles.delete(folder);

@@ -60,7 +60,7 @@ class BulkDownloadTest {
   }
 
   @Test
-  void canvas_isGroupedByUserId()  {
+  void canvas_isGroupedByUserId() {
     file("doe_12346_678903_Dict.java", "old");
     file("doe_12346_678950_Dict-1.java", "new");
     file("doe_12346_678951_Keyspace (2)-3.java", "keys");
@@ -89,7 +89,7 @@ class BulkDownloadTest {
   }
 
   @Test
-  void moodle_isGroupedByParticipant_withAndWithoutFolders()  {
+  void moodle_isGroupedByParticipant_withAndWithoutFolders() {
     file("Jane Doe_11_assignsubmission_file_/Dict.java", "old");
     file("Jane Doe_11_assignsubmission_file_/Dict (1).java", "one");
     file("Jane Doe_11_assignsubmission_onlinetext_/onlinetext.html", "");
@@ -117,7 +117,7 @@ class BulkDownloadTest {
   }
 
   @Test
-  void blackboard_takesTheLatestAttemptWithSources()  {
+  void blackboard_takesTheLatestAttemptWithSources() {
     String first = "hw_1_2_j_doe_attempt_2027-02-01-10-00-00";
     String second = "hw_1_2_j_doe_attempt_2027-02-03-18-30-05";
     String third = "hw_1_2_j_doe_attempt_2027-02-09-09-00-00";
@@ -146,7 +146,7 @@ class BulkDownloadTest {
   }
 
   @Test
-  void instructorsOwnNames_thatLookLikeCanvas_stayApart()  {
+  void instructorsOwnNames_thatLookLikeCanvas_stayApart() {
     for (String name : List.of("hw_2027_1_ann", "hw_2027_1_ben", "cs_101_5_cy", "cs_101_6_di")) {
       zip(name + ".zip", name);
     }

@@ -76,8 +76,8 @@ class PublishedTest {
   void scan_ourOwnAnswers_refusesAllOfThem() {
     var refused = new ArrayList<String>();
     for (byte[] type : SourcePaths.classesIn(week.classes()).values()) {
- refused.addAll(scan(type).notes());
-}
+      refused.addAll(scan(type).notes());
+    }
     assertThat(refused)
         .as("three predictions and three bug hunts")
         .filteredOn(note -> !note.contains("lambda$"))

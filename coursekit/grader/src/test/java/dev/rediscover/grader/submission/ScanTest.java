@@ -41,7 +41,6 @@ class ScanTest {
         || module.below().stream().anyMatch(week -> isCourse(week, type));
   }
 
-
   @Test
   void scan_anEqualsOfALearner_worksInAMapAndIsNoAnswerToATest() throws Exception {
     String source =

@@ -201,13 +201,15 @@ class SubmissionTest {
     assertThat(sources("ben").files()).isEmpty();
   }
 
-
   @Test
   void sources_ofAFolderWithManyZips_areTheNewestOfTheWeek() throws IOException {
     zip("ann/a.zip", "second", savedAt(Instant.ofEpochSecond(1_800_000_000), DICT));
     zip("ann/b.zip", "first", savedAt(Instant.ofEpochSecond(1_700_000_000), DICT));
     String other = "src/main/java/dev/rediscover/expiry/Deadlines.java";
-    zip("ann/week02.zip", "class Deadlines {}", savedAt(Instant.ofEpochSecond(1_900_000_000), other));
+    zip(
+        "ann/week02.zip",
+        "class Deadlines {}",
+        savedAt(Instant.ofEpochSecond(1_900_000_000), other));
     assertThat(sources("ann").files()).containsValue("second").hasSize(1);
   }
 

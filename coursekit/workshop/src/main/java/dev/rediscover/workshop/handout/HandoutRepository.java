@@ -93,7 +93,8 @@ record HandoutRepository(Path folder) {
         throw e;
       }
       String advice = ". Resolve that there and commit.\n" + e.getMessage();
-      throw new IllegalArgumentException("the release conflicts with your own changes in " + folder + advice, e);
+      throw new IllegalArgumentException(
+          "the release conflicts with your own changes in " + folder + advice, e);
     }
   }
 

@@ -22,8 +22,7 @@ final class DrillPage {
       int folded = content.section(heading).folds().size();
       if (folded < FOLDED_MIN) {
         String few = "\"%s\" has %d folded answers (<details>), %d are the least";
-        problems.add(
-            Problem.of(page, few, heading, folded, FOLDED_MIN));
+        problems.add(Problem.of(page, few, heading, folded, FOLDED_MIN));
       }
     }
     if (!content.section("Your turn").text().contains("\n```")) {

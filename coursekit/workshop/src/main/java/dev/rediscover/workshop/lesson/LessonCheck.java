@@ -119,11 +119,11 @@ public final class LessonCheck {
   }
 
   private void checkWarmUp(String id) {
-    long lines = tree.solutionOf(id).stream().flatMap(List::stream).filter(line -> !line.isBlank()).count();
+    long lines =
+        tree.solutionOf(id).stream().flatMap(List::stream).filter(line -> !line.isBlank()).count();
     if (lines == 0 || lines > WARM_UP_LINES_MAX) {
       String text = "expected a warm-up %s with 1 to %d lines of solution, found %d";
-      problems.add(
-          Problem.of(page, text, id, WARM_UP_LINES_MAX, lines));
+      problems.add(Problem.of(page, text, id, WARM_UP_LINES_MAX, lines));
     }
   }
 
@@ -162,7 +162,12 @@ public final class LessonCheck {
           for (Region region : marked.regions()) {
             if (isOf(region, section.id()) && !covered.contains(region)) {
               String member = home(path, marked, region);
-problem(1, "`Edit:` does not name " + member + ", which has a part of exercise " + section.id());
+              problem(
+                  1,
+                  "`Edit:` does not name "
+                      + member
+                      + ", which has a part of exercise "
+                      + section.id());
             }
           }
         });

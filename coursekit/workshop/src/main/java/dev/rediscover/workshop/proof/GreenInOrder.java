@@ -114,7 +114,8 @@ final class GreenInOrder implements Proof {
     String done = result.job().name();
     if (!result.compiled()) {
       String error = result.compileError().indent(4);
-      problems.add(Problem.of(module.name(), "with %s alone it does not compile:\n%s", done, error));
+      problems.add(
+          Problem.of(module.name(), "with %s alone it does not compile:\n%s", done, error));
       return 0;
     }
     int green = 0;
@@ -155,9 +156,11 @@ final class GreenInOrder implements Proof {
             || tests(result, result.job().tests()).stream().anyMatch(TestResult::isRed);
     if (!needed) {
       problems.add(
-          Problem.of(module.show(module.pages().getOrDefault(question.exercise(), module.lesson())), "exercise %s does not need %s: its tests are green without it",
-                  question.exercise(),
-                  question.unneeded()));
+          Problem.of(
+              module.show(module.pages().getOrDefault(question.exercise(), module.lesson())),
+              "exercise %s does not need %s: its tests are green without it",
+              question.exercise(),
+              question.unneeded()));
     }
     return needed;
   }

@@ -105,8 +105,7 @@ final class InSync implements Proof {
     String file = module.show(hunts.file());
     if (!packed.equals(hunts.mutants().keySet())) {
       String wanted = "has the hunts %s, but the wrong solutions are for %s; %s";
-      problems.add(
-          Problem.of(file, wanted, packed, hunts.mutants().keySet(), REPAIR));
+      problems.add(Problem.of(file, wanted, packed, hunts.mutants().keySet(), REPAIR));
     } else if (pack.isPresent() && !pack.get().madeFrom().equals(hunts.sources())) {
       problems.add(Problem.warn(file, "is of an older solution; " + REPAIR));
     }

@@ -82,8 +82,7 @@ final class KillMatrix implements Proof {
     String folder = module.show(module.mutantsFolder());
     if (module.firstWeek() > 0 && mutants.size() < AT_LEAST) {
       String few = "%d wrong solutions of %s; a week has %d or more";
-      problems.add(
-          Problem.of(folder, few, mutants.size(), module.key(), AT_LEAST));
+      problems.add(Problem.of(folder, few, mutants.size(), module.key(), AT_LEAST));
     }
     if (module.isDrills() || module.isDesign()) {
       Set<String> ids =
@@ -94,8 +93,7 @@ final class KillMatrix implements Proof {
         long own = mutants.stream().filter(mutant -> isOf(id, mutant, module, bench)).count();
         if (own < AT_LEAST_OF_A_DRILL) {
           String few = "%d wrong solutions of %s; a drill has %d or more";
-          problems.add(
-              Problem.of(folder, few, own, id, AT_LEAST_OF_A_DRILL));
+          problems.add(Problem.of(folder, few, own, id, AT_LEAST_OF_A_DRILL));
         }
       }
     }
@@ -205,7 +203,8 @@ final class KillMatrix implements Proof {
       boolean isFirst = name.equals(result.job().tests().getFirst());
       String wrong = judge(mutant, test, isFirst ? mutant.says() : "");
       if (!wrong.isEmpty()) {
-        problems.add(Problem.of(mutant.where(), "\"%s\": %s", mutant.mistake(), wrong.stripTrailing()));
+        problems.add(
+            Problem.of(mutant.where(), "\"%s\": %s", mutant.mistake(), wrong.stripTrailing()));
       }
     }
     return problems;

@@ -38,7 +38,7 @@ final class KillReport {
             .of(killer)
             .filter(TestResult::isRed)
             .map(test -> "killed by: " + test.shortName() + "\nsays:\n" + shown(test) + "\n")
-.ifPresent(entry::append);
+            .ifPresent(entry::append);
       }
       // The place in the list keeps two entries of the same words apart, and the order stable.
       entries.put(mutant.mistake() + mutant.where(), entry.toString());

@@ -57,7 +57,6 @@ final class RedForItsReason implements Proof {
         problems);
   }
 
-
   private static List<Job> jobs(
       CourseModule module, Workbench bench, StarterTree tree, Map<String, List<String>> tests) {
     var jobs = new ArrayList<Job>();

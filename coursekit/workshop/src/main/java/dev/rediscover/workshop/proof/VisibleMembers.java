@@ -26,21 +26,10 @@ final class VisibleMembers {
       }
       model.fields().stream()
           .filter(field -> isVisible(field.flags().flags()))
-          .forEach(field ->
-              members.add(
-                  type
-                      + "."
-                      + field.fieldName()
-                      + " "
-                      + field.fieldType()));
+          .forEach(field -> members.add(type + "." + field.fieldName() + " " + field.fieldType()));
       model.methods().stream()
           .filter(method -> isVisible(method.flags().flags()))
-          .forEach(method ->
-              members.add(
-                  type
-                      + "."
-                      + method.methodName()
-                      + method.methodType()));
+          .forEach(method -> members.add(type + "." + method.methodName() + method.methodType()));
     }
     return members;
   }

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 class CheatingTest {
   @TempDir Path root;
 
-
   @Test
   void grade_cheatingSubmissions_getNothing(@TempDir Path outside) throws IOException {
     Path file = Files.createFile(outside.resolve("file"));

@@ -25,13 +25,11 @@ class ClassGradingTest {
 
   private static List<Grades> grades;
 
-
   private static void submit(String prefix, String counter, String parser) {
-    folder.submit( String.format(Locale.ROOT, prefix, 1) + "Counter.java", counter);
-    folder.submit( String.format(Locale.ROOT, prefix, 2) + "Doubler.java", ToyWeek.DOUBLER);
-    folder.submit( String.format(Locale.ROOT, prefix, 3) + "Parser.java", parser);
+    folder.submit(String.format(Locale.ROOT, prefix, 1) + "Counter.java", counter);
+    folder.submit(String.format(Locale.ROOT, prefix, 2) + "Doubler.java", ToyWeek.DOUBLER);
+    folder.submit(String.format(Locale.ROOT, prefix, 3) + "Parser.java", parser);
   }
-
 
   @BeforeAll
   @Timeout(1800)
@@ -46,7 +44,8 @@ class ClassGradingTest {
     String attempt = "Week 1_bpoe_attempt_2027-02-06-10-00-00_";
     submit(attempt, "", OWN_PARSER);
     String mistaken = "\uFEFF" + counter.replace(">= MOST", "> MOST").replace('\n', '\r');
-    Files.write(folder.submissions().resolve(attempt + "Counter.java"), mistaken.getBytes(UTF_16LE));
+    Files.write(
+        folder.submissions().resolve(attempt + "Counter.java"), mistaken.getBytes(UTF_16LE));
     folder.submit("syllabus.pdf", "");
     String yaml =
         """

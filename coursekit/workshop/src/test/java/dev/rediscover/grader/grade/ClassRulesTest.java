@@ -32,19 +32,20 @@ class ClassRulesTest {
     // The student keeps this copy of the tests, which the patch release then changes.
     folder.submit("ann/" + ToyCourse.TESTS, toy.read(ToyCourse.TESTS));
     folder.submit("ann", "Counter", "", "");
-    folder.checkOut( "2.1.0");
+    folder.checkOut("2.1.0");
     assertThat(folder.gradeCommand().output()).contains("1 submission graded");
 
-    folder.checkOut( "2.1.3");
+    folder.checkOut("2.1.3");
     toy.write(ToyCourse.TESTS, "// A repaired comment.\n" + toy.read(ToyCourse.TESTS));
     folder.submit("ben", "Counter", "", "");
     assertThat(folder.gradeCommand().output()).contains("2 submissions graded");
 
     Map<Path, String> before = CourseCopy.checksums(folder.report());
     for (String other : new String[] {"2.0.0", "2.10.0", "3.1.0"}) {
-      folder.checkOut( other);
+      folder.checkOut(other);
       String refusal = folder.gradeCommand().expect(1);
-      assertThat(GradingFolder.unpadded(refusal)).contains("ann 3 of 3 graded", "ben 3 of 3 graded");
+      assertThat(GradingFolder.unpadded(refusal))
+          .contains("ann 3 of 3 graded", "ben 3 of 3 graded");
       assertThat(refusal).contains(other, "belongs to 2.1.0", "check out v2.1.0");
     }
     assertThat(CourseCopy.checksums(folder.report())).isEqualTo(before);

@@ -41,7 +41,6 @@ class GradeTest {
     solution = toy.read(ToyCourse.COUNTER);
   }
 
-
   private void zip(String name, String path, String text) {
     Map<String, byte[]> entries = Map.of(path, text.getBytes(StandardCharsets.UTF_8));
     FileBytes.write(folder.submissions().resolve(name), ZipBytes.of(entries, Deflater.BEST_SPEED));
@@ -165,6 +164,5 @@ class GradeTest {
     folder.submit("ann/" + COUNTER, solution);
     assertThatThrownBy(() -> folder.grade("week02"))
         .hasMessage("week02-later has no tests to grade by");
-
   }
 }

@@ -24,7 +24,8 @@ import java.util.Optional;
 /// An instructor's folder with a toy course, submissions and a report folder. The grader also reads
 /// `grading.yaml`, `roster.csv` and `extensions.csv` if they exist.
 record GradingFolder(Path root, Path report) {
-  /// Long enough for the first test of a process on a busy machine.
+  /// Long enough for the first test of a process on a busy machine. A test with a hang keeps the
+  /// default limits, because the next JVM gets only a third, which must cover its warm-up.
   static final String SHORT_LIMITS =
       """
       limits: {test-seconds: 10, total-seconds: 120, memory-mb: 256, threads: 200, output-mb: 4,
@@ -42,7 +43,6 @@ record GradingFolder(Path root, Path report) {
   Path course() {
     return root.resolve("course");
   }
-
 
   Path submissions() {
     return root.resolve("submissions");

@@ -165,7 +165,8 @@ class HeldRowsTest {
     folder.write("extensions.csv", extensions);
     List<String> console = folder.grade("week01").summary();
     var rows = new HashMap<String, String>();
-    folder.readReport("gradebook-blackboard.csv")
+    folder
+        .readReport("gradebook-blackboard.csv")
         .lines()
         .skip(1)
         .map(line -> line.replace("\"", "").split(",", 2))

@@ -31,8 +31,6 @@ class MachineFailureTest {
   private static ToyCourse toy;
   private static Path fault;
 
-
-
   @BeforeAll
   @Timeout(1800)
   static void layOut() throws IOException {

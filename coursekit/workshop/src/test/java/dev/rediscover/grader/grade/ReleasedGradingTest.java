@@ -50,12 +50,14 @@ class ReleasedGradingTest {
   private List<String> openUnchanged(String sample) throws IOException {
     new Expander().expand(Path.of("src/test/resources/released", sample), root);
     var folder = new GradingFolder(root);
-    folder.checkOut( "2.0.0");
+    folder.checkOut("2.0.0");
     Map<Path, String> before = CourseCopy.checksums(root);
 
     String shown = folder.command().expect(0);
 
-    assertThat(folder.gradeCommand().expect(1)).startsWith(shown).contains("belongs to 1.8.0 or earlier", "check out 46a29646f");
+    assertThat(folder.gradeCommand().expect(1))
+        .startsWith(shown)
+        .contains("belongs to 1.8.0 or earlier", "check out 46a29646f");
     assertThat(CourseCopy.checksums(root)).isEqualTo(before);
     return GradingFolder.unpadded(shown);
   }

@@ -20,9 +20,9 @@ record StudentClone(Path folder) {
   /// repository, with the branch `main`.
   String commit(double day) throws IOException {
     if (!Files.exists(folder.resolve(".git"))) {
- git(day, "init", "--initial-branch=main");
-}
-git(day, "add", "--all");
+      git(day, "init", "--initial-branch=main");
+    }
+    git(day, "add", "--all");
     git(day, "commit", "--allow-empty", "-m", "Work");
     return "commit " + git(day, "rev-parse", "--short=9", "HEAD");
   }

@@ -63,7 +63,6 @@ class VersionGradingTest {
     for (String name : List.of("FirstShards", "Ring", "Slots", "Maglev")) {
       write(file(name), TREE.starterTexts().get(source(name)), -9);
     }
-
   }
 
   @ParameterizedTest

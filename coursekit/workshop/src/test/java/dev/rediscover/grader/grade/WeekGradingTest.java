@@ -21,7 +21,6 @@ class WeekGradingTest {
   private static List<Grades> grades;
   private static String console;
 
-
   @BeforeAll
   @Timeout(1800)
   static void gradeWeekTwo(@TempDir Path root) throws IOException {
@@ -36,7 +35,8 @@ class WeekGradingTest {
         .build();
     toy.write("week01-toy/week2/2.2-full.md", "Time: about 5 minutes (optional)\n");
     for (String student : List.of("ann", "ben")) {
-      folder.submit("Week 2_" + student + "_attempt_2020-02-09-10-00-00_Counter.java",
+      folder.submit(
+          "Week 2_" + student + "_attempt_2020-02-09-10-00-00_Counter.java",
           toy.read(ToyCourse.COUNTER));
     }
     folder.submit("cleo/exercises/project/src/main/java/Main.java", "class Main {}");
@@ -77,9 +77,7 @@ class WeekGradingTest {
     String text = "This is a project-track submission";
     assertThat(console).contains("cleo: " + text, "--track either");
     for (String page : List.of("index.html", "learners/cleo/index.html")) {
-      assertThat(folder.readReport(page))
-          .contains(text)
-          .doesNotContain("src/main/java in");
+      assertThat(folder.readReport(page)).contains(text).doesNotContain("src/main/java in");
     }
   }
 }

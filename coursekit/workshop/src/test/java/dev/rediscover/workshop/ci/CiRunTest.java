@@ -174,7 +174,9 @@ class CiRunTest {
     "--since lint, 'needs a commit of this repository, but got \"lint\"'"
   })
   void invalidArgumentsAreRefused(String arguments, String message) throws Exception {
-    assertThat(checkout.run(".ci/run " + arguments).expect(2)).contains(message).doesNotContain("== mvn");
+    assertThat(checkout.run(".ci/run " + arguments).expect(2))
+        .contains(message)
+        .doesNotContain("== mvn");
   }
 
   @ParameterizedTest
@@ -241,7 +243,8 @@ class CiRunTest {
   void slowTestWithoutAStepFails() throws Exception {
     checkout.write("new-module/src/test/java/a/NewTest.java", "");
     checkout.succeed("echo a/NewTest.java >>coursekit/testkit/slow-tests.txt");
-    assertThat(checkout.run(".ci/run lint").expect(1)).contains("No step of .ci/steps.sh runs new-module/");
+    assertThat(checkout.run(".ci/run lint").expect(1))
+        .contains("No step of .ci/steps.sh runs new-module/");
   }
 
   @Test
@@ -263,7 +266,8 @@ class CiRunTest {
 
   @Test
   void stepWithoutTestsFails() throws Exception {
-    assertThat(checkout.run("rm -r final; .ci/run server").expect(1)).contains("The step server has no tests");
+    assertThat(checkout.run("rm -r final; .ci/run server").expect(1))
+        .contains("The step server has no tests");
   }
 
   @Test

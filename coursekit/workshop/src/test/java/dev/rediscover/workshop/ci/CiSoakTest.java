@@ -53,7 +53,8 @@ class CiSoakTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "30", "1.5h", "1h x", "1h -1", "1h 1 2"})
   void invalidArgumentsAreRefused(String arguments) throws Exception {
-    assertThat(checkout.run(".ci/soak " + arguments).expect(2)).startsWith("Usage: .ci/soak DURATION [SEED]");
+    assertThat(checkout.run(".ci/soak " + arguments).expect(2))
+        .startsWith("Usage: .ci/soak DURATION [SEED]");
   }
 
   @Test

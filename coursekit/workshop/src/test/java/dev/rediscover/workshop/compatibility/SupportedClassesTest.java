@@ -26,7 +26,8 @@ class SupportedClassesTest {
 
   private static final Pattern TABLE_ROW = Pattern.compile("(?m)^\\| `(dev\\.rediscover[\\w.]+)`");
   private static final Pattern LIST_ITEM = Pattern.compile("<li>.*?(dev\\.rediscover[\\w.]+)");
-  private static final Pattern QUALIFIED = Pattern.compile("(dev\\.rediscover[a-z0-9.]*\\.[A-Z]\\w*)");
+  private static final Pattern QUALIFIED =
+      Pattern.compile("(dev\\.rediscover[a-z0-9.]*\\.[A-Z]\\w*)");
   private static final Pattern BLOCK = Pattern.compile("(?s)```(.*?)```");
   private static final Pattern WILDCARD = Pattern.compile("import ([\\w.]+)\\.\\*");
   private static final Pattern CAPITALIZED = Pattern.compile("(?<![\\w.])([A-Z]\\w*)");
@@ -39,8 +40,7 @@ class SupportedClassesTest {
   ///     class only if the example imports it.
   private static List<String> internalsIn(String page, Set<String> internal, Set<String> others) {
     List<String> blocks = find(BLOCK, page).toList();
-    Set<String> qualified =
-        find(QUALIFIED, String.join("\n", blocks)).collect(toSet());
+    Set<String> qualified = find(QUALIFIED, String.join("\n", blocks)).collect(toSet());
     String java =
         blocks.stream()
             .filter(block -> block.startsWith("java"))
@@ -49,9 +49,7 @@ class SupportedClassesTest {
     Set<String> packages = find(WILDCARD, java).collect(toSet());
     Set<String> declared = find(DECLARED, java).collect(toSet());
     Set<String> used =
-        find(CAPITALIZED, java)
-            .filter(each -> !declared.contains(each))
-            .collect(toSet());
+        find(CAPITALIZED, java).filter(each -> !declared.contains(each)).collect(toSet());
     return internal.stream()
         .filter(name ->
             qualified.contains(name)
@@ -97,7 +95,6 @@ class SupportedClassesTest {
 
   @Test
   void examples_useNoInternalClass() {
-
     Set<String> supported = supportedInManual();
     Set<String> internal =
         files(".java")

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Copies this course with its compiled classes, so that a test can turn it into a cohort.
-final class CourseCopy {
+public final class CourseCopy {
   static final Path ORIGINAL = Path.of("../..").toAbsolutePath().normalize();
 
   private CourseCopy() {}

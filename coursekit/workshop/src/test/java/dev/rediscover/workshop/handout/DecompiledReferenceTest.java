@@ -33,9 +33,7 @@ class DecompiledReferenceTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 3, 7})
   void decompiledWeek_isFlagged(int week) throws IOException {
-    CourseModule module =
-        Course.at(CourseCopy.ORIGINAL).teaching(week)
-            .orElseThrow();
+    CourseModule module = Course.at(CourseCopy.ORIGINAL).teaching(week).orElseThrow();
     StarterTree tree = StarterTree.of(module);
     List<String> files =
         tree.exercises().entrySet().stream()

@@ -91,7 +91,8 @@ class HandoutCommandTest {
   }
 
   @Test
-  void patchRelease_repairsAPageAndKeepsThePoints_butNoOtherMinorReleaseIsAccepted() throws IOException {
+  void patchRelease_repairsAPageAndKeepsThePoints_butNoOtherMinorReleaseIsAccepted()
+      throws IOException {
     setVersion("2.4.0");
     release("1", "");
     ClassPoints first = ClassPoints.read(points(handout));

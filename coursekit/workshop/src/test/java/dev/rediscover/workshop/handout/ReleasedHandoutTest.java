@@ -51,7 +51,8 @@ class ReleasedHandoutTest {
   })
   void isRefused_andNoFileChanges(String release, int week, boolean hasAllReferences)
       throws Exception {
-    Path bundle = Path.of("src/test/resources/released", release, "handout.bundle").toAbsolutePath();
+    Path bundle =
+        Path.of("src/test/resources/released", release, "handout.bundle").toAbsolutePath();
     new TestShell(handout).git("clone", "--quiet", "--branch", "main", bundle.toString(), ".");
     Map<Path, String> before = CourseCopy.checksums(handout, course.root());
     var command = new HandoutCommand(course, _ -> {});

@@ -20,13 +20,13 @@ class MutantListsTest {
     for (CourseModule module : Course.at(Repository.root()).withDesignLabs().modules()) {
       assertThat(module.mutants()).as("the mutant lists of " + module.key()).isNotEmpty();
       MutantFile file = MutantFile.of(module);
-        problems.addAll(file.problems());
-        for (Mutant mutant : file.mutants()) {
-          try {
-            Editor.apply(module, mutant.edits());
-          } catch (Editor.DoesNotFit e) {
-            problems.add(Problem.at(mutant.where(), e.getMessage()));
-}
+      problems.addAll(file.problems());
+      for (Mutant mutant : file.mutants()) {
+        try {
+          Editor.apply(module, mutant.edits());
+        } catch (Editor.DoesNotFit e) {
+          problems.add(Problem.at(mutant.where(), e.getMessage()));
+        }
       }
     }
     assertThat(problems).isEmpty();

@@ -235,8 +235,7 @@ class ProveTest {
     toy.addMutant("hangs", "return count >= MOST;", "for (;;) {}", isFull);
     toy.addMutant("hangs, said so", "return count >= MOST;", "for (;;) {}", isFull);
     toy.append(ToyCourse.MUTANTS, "dies by: timeout\n");
-    toy.addMutant(
-        "exits", "return count >= MOST;", "System.exit(3); return true;", isFull);
+    toy.addMutant("exits", "return count >= MOST;", "System.exit(3); return true;", isFull);
     toy.addMutant(
         "is lucky once",
         "count + by;",
@@ -346,7 +345,6 @@ class ProveTest {
         """);
     assertThat(toy.build().prove("mutants")).contains("15 of 15 wrong solutions killed");
   }
-
 
   @Test
   void mutants_thatDoNotFit_areUntrue() {

@@ -70,7 +70,6 @@ public final class ToyCourse {
     WriteStarters.write(course(), false, unused -> {});
   }
 
-
   private static String resource(String name) {
     return TextDecoder.decode(FileBytes.resource(ToyCourse.class, "/toy/" + name).orElseThrow());
   }
@@ -107,7 +106,8 @@ public final class ToyCourse {
 
   /// Adds a mutant of the counter, which a method of `CounterTest` should kill.
   void addMutant(String mistake, String find, String put, String killer) {
-    String entry = "\nmistake: %s\nfile: Counter.java\nfind: %s\nput: %s\nkilled by: CounterTest#%s\n";
+    String entry =
+        "\nmistake: %s\nfile: Counter.java\nfind: %s\nput: %s\nkilled by: CounterTest#%s\n";
     append(MUTANTS, String.format(Locale.ROOT, entry, mistake, find, put, killer));
   }
 

@@ -160,7 +160,6 @@ class RoomsTest {
 
   private static JavaClasses classes;
 
-
   /// It reads thousands of files, which a busy machine may have to fetch from its disk.
   @BeforeAll
   @Timeout(120)
@@ -327,7 +326,6 @@ class RoomsTest {
   private static boolean isOrdered(String owner, String method) {
     return owner.equals("java.lang.invoke.VarHandle") && !Set.of("get", "set").contains(method);
   }
-
 
   /// A synchronized block leaves no trace but its instruction.
   private static List<String> synchronizedBlocks(JavaClass type) throws IOException {

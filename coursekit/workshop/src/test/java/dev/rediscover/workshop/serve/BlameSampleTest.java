@@ -106,7 +106,6 @@ class BlameSampleTest {
     return cases;
   }
 
-
   private static Map<String, String> mutatedFiles(Case planted) {
     try {
       return Editor.apply(planted.module(), planted.mutant().edits());

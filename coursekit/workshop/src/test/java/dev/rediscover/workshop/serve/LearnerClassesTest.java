@@ -137,8 +137,8 @@ class LearnerClassesTest {
     "store/Dict, return buckets;, return buckets, 'week01-cache does not compile: Dict.java'",
     "net/LineReader, \\bsearched\\b, scanned, 'uses LineReader.searched'"
   })
-  void codeThatCannotRun_isRefusedWithItsName(String type, String regex, String replacement, String message)
-      throws IOException {
+  void codeThatCannotRun_isRefusedWithItsName(
+      String type, String regex, String replacement, String message) throws IOException {
     var copy = new LearnerCopy(root, 1, "1.1"::equals);
     copy.edit(type, regex, replacement);
     assertThatThrownBy(copy::build).isInstanceOf(ServerError.class).hasMessageContaining(message);
@@ -160,7 +160,6 @@ class LearnerClassesTest {
         .isPresent();
     assertThat(ask(copy, "SET k 1 EX 100", "PERSIST k")).endsWith(":1");
   }
-
 
   @Test
   void ownVersionOfAGivenMethod_runs() throws Exception {

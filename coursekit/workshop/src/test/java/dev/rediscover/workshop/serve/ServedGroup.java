@@ -28,7 +28,6 @@ final class ServedGroup implements AutoCloseable {
     // With this timeout, the leader keeps its role on a busy machine.
     String flags = "--raft 3 --admin-port 0 --dir data --raft-election-timeout 10000 --port ";
     command.command().addAll(List.of((flags + first).split(" ")));
-
   }
 
   /// Kills all members, starts them on their data, and waits for a leader.

@@ -42,7 +42,6 @@ class WriteStartersTest {
     new TestShell(root).commitAll("toy");
   }
 
-
   private List<Problem> write(boolean force) {
     return WriteStarters.write(Course.at(root), force, unused -> {});
   }
