@@ -1,8 +1,8 @@
 package dev.rediscover.launcher;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.server.testing.ProgramRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,9 +33,6 @@ final class AotPortabilityTest {
     command.add("@jvm-flags");
     command.addAll(List.of(options));
     command.add("-version");
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-    assertThat(process.onExit().join().exitValue()).as(output).isZero();
-    return output;
+    return ProgramRun.of(new ProcessBuilder(command)).expect(0);
   }
 }

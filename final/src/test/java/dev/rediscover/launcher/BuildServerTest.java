@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.server.testing.ProcessSignals;
+import dev.rediscover.server.testing.ProgramRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,10 +90,7 @@ final class BuildServerTest {
     builder.environment().keySet().removeIf("PATH"::equalsIgnoreCase);
     builder.environment().put("PATH", bin.toString());
     builder.environment().put("REDISCOVER_BUILD", options);
-    Process process = builder.redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-    assertThat(process.onExit().join().exitValue()).as(output).isEqualTo(status);
-    return output;
+    return ProgramRun.of(builder).expect(status);
   }
 
   /// Makes all files equally old, so that any change is newer at the file system's resolution.

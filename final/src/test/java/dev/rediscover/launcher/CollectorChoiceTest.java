@@ -1,9 +1,9 @@
 package dev.rediscover.launcher;
 
 import static dev.rediscover.launcher.ScriptCopy.REPOSITORY;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.server.testing.ProgramRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,12 +85,10 @@ final class CollectorChoiceTest {
       String[] parts = variable.split("=", 2);
       builder.environment().put(parts[0], parts[1]);
     }
-    Process process = builder.redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-    int status = process.onExit().join().exitValue();
+    ProgramRun run = ProgramRun.of(builder);
     String log = Files.readString(root.resolve("jdk/log"));
 
-    assertThat(status).as(output + log).isZero();
+    assertThat(run.status()).as(run.output() + log).isZero();
     Pattern flags = Pattern.compile("(?m)^-XX:.*\\+Use(Serial|Parallel|G1|Z)GC");
     assertThat(flags.matcher(log).results().map(match -> match.group(1)))
         .as(log)

@@ -7,8 +7,8 @@ import dev.rediscover.client.UntimedClients;
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.RealRedis;
 import dev.rediscover.lessons.fixture.Wire;
+import dev.rediscover.server.testing.ProgramRun;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -23,18 +23,11 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class SlotClusterTest {
   @Test
-  void redisCli_walksThroughIt() throws IOException, InterruptedException {
+  void redisCli_walksThroughIt() throws IOException {
     Assumptions.assumeTrue(RealRedis.isInstalled(), "needs redis-server on the PATH");
     try (SlotCluster cluster = new SlotCluster(0)) {
-      Process process =
-          new ProcessBuilder("redis-cli", "-c", "-p", "" + cluster.port(0))
-              .redirectErrorStream(true)
-              .start();
-      process
-          .getOutputStream()
-          .write("SET banana 7\nSET grape 414\nGET banana\n".getBytes(StandardCharsets.US_ASCII));
-      process.getOutputStream().close();
-      String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      var cli = new ProcessBuilder("redis-cli", "-c", "-p", "" + cluster.port(0));
+      String said = ProgramRun.of(cli, "SET banana 7\nSET grape 414\nGET banana\n").output();
       String there = "-> Redirected to slot [9380] located at 127.0.0.1:" + cluster.port(1) + "\n";
       String back = "-> Redirected to slot [2324] located at 127.0.0.1:" + cluster.port(0) + "\n";
       assertThat(said).isEqualTo(there + "OK\n" + back + "OK\n" + there + "7\n");

@@ -8,6 +8,7 @@ import dev.rediscover.lessons.fixture.RealRedis;
 import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.persistence.RdbReader;
 import dev.rediscover.persistence.RdbType;
+import dev.rediscover.server.testing.ProgramRun;
 import dev.rediscover.server.testing.RespValues;
 import dev.rediscover.store.Keyspace;
 import dev.rediscover.store.Value;
@@ -109,14 +110,12 @@ final class RealRedisTest {
   }
 
   @Test
-  void ourFile_passesTheirCheck() throws IOException, InterruptedException {
+  void ourFile_passesTheirCheck() throws IOException {
     // Skips the test if Redis is not installed.
     RealRedis.started().close();
     new Made(SEED + 3).fill(ours, KEYS);
     Path file = Files.write(folder.resolve("ours.rdb"), Made.saved(ours));
-    Process check = new ProcessBuilder("redis-check-rdb", file.toString()).start();
-    String said = Made.latin1(check.getInputStream().readAllBytes());
-    assertThat(check.waitFor()).as(said).isZero();
+    String said = ProgramRun.of("redis-check-rdb", file.toString()).expect(0);
     assertThat(said).contains("Checksum OK").contains(KEYS + " keys read");
   }
 }

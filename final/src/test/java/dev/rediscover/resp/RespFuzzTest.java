@@ -1,12 +1,9 @@
 package dev.rediscover.resp;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.rediscover.bytes.Slice;
+import dev.rediscover.server.testing.ProgramRun;
 import java.io.File;
-import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,20 +28,8 @@ class RespFuzzTest {
     command.addAll(List.of("-Xmx64m", "-XX:+UseSerialGC", "-ea", "-cp", classPath()));
     command.add(RespFuzz.class.getName());
     command.addAll(List.of(FRAMES, "" + SEED));
-    String said = run(command);
+    String said = ProgramRun.of(new ProcessBuilder(command)).expect(0);
     System.out.print(said);
-  }
-
-  private static String run(List<String> command) throws IOException, InterruptedException {
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    try {
-      String said =
-          new String(process.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
-      assertThat(process.waitFor()).as("%s\n%s", String.join(" ", command), said).isZero();
-      return said;
-    } finally {
-      process.destroyForcibly();
-    }
   }
 
   /// Where the classes lie that the program needs, and nothing else.

@@ -11,7 +11,6 @@ import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.RealRedis;
 import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.RunningServer;
-import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,11 +32,7 @@ class MixedClusterTest {
 
   /// A node that has just joined takes a moment to learn who owns what.
   private static boolean agree(int port) {
-    try {
-      return tool("check", at(port)).contains("All nodes agree about slots configuration");
-    } catch (IOException | InterruptedException failed) {
-      throw new AssertionError(failed);
-    }
+    return tool("check", at(port)).contains("All nodes agree about slots configuration");
   }
 
   private static boolean isOk(int port) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.lessons.course.CourseCommand;
 import dev.rediscover.server.testing.BackgroundWork;
 import dev.rediscover.server.testing.ConfiguredServer;
+import dev.rediscover.server.testing.ProgramRun;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -94,7 +95,7 @@ final class DocumentedExamplesTest {
   }
 
   /// Runs the `redis-cli` blocks of one section, and returns their output lines.
-  private List<String> run(String page, String heading) throws IOException, InterruptedException {
+  private List<String> run(String page, String heading) throws IOException {
     String text = Files.readString(Path.of("../docs", page));
     String start = "\n## " + heading + "\n";
     assertThat(text).as(page).contains(start);
@@ -114,13 +115,8 @@ final class DocumentedExamplesTest {
         .doesNotContain(" -h ", " -p ", " -s ", " -u ", "./serve");
 
     String script = examples.replace("redis-cli ", "redis-cli -p " + server.server().port() + " ");
-    Process shell =
-        new ProcessBuilder("sh", "-ec", script)
-            .directory(folder.toFile())
-            .redirectErrorStream(true)
-            .start();
-    String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(shell.waitFor()).as("exit status of:%n%s%s", script, output).isZero();
-    return output.lines().toList();
+    var shell = ProgramRun.of(new ProcessBuilder("sh", "-ec", script).directory(folder.toFile()));
+assertThat(shell.status()).as("exit status of:%n%s%s", script, shell.output()).isZero();
+return shell.output().lines().toList();
   }
 }

@@ -2,17 +2,17 @@ package dev.rediscover.server.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.lessons.io.Unchecked;
+import dev.rediscover.server.testing.ProgramRun;
 import dev.rediscover.server.testing.Replies;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.File;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.opentest4j.TestAbortedException;
@@ -84,20 +84,7 @@ final class RedisToolsTest {
     requireInstalled(tool);
     List<String> command = new ArrayList<>(List.of(tool, "-p", "" + SERVER.port()));
     command.addAll(List.of(arguments));
-    try {
-      Path fed = Files.createTempFile("tool", ".in");
-      Files.writeString(fed, input, StandardCharsets.ISO_8859_1);
-      Process process =
-          new ProcessBuilder(command).redirectInput(fed.toFile()).redirectErrorStream(true).start();
-      String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      assertThat(process.waitFor(20, TimeUnit.SECONDS)).isTrue();
-      Files.delete(fed);
-      return output;
-    } catch (IOException failed) {
-      throw new java.io.UncheckedIOException(failed);
-    } catch (InterruptedException interrupted) {
-      throw new AssertionError(interrupted);
-    }
+    return Unchecked.get(() -> ProgramRun.of(new ProcessBuilder(command), input)).output();
   }
 
   static void requireInstalled(String tool) {

@@ -4,13 +4,14 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.Wire;
+import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.Replies;
 import dev.rediscover.server.testing.RespValues;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.ServerBuild;
-import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,11 +54,7 @@ final class CappedNode {
   }
 
   void writeFile(String name, String text) {
-    try {
-      Files.writeString(Files.createDirectories(folder).resolve(name), text);
-    } catch (IOException unwritable) {
-      throw new UncheckedIOException(unwritable);
-    }
+    Unchecked.run(() -> Files.writeString(Files.createDirectories(folder).resolve(name), text));
   }
 
   /// Starts the process, and does not wait for it.
@@ -68,14 +65,10 @@ final class CappedNode {
     Collections.addAll(command, "--bind", "127.0.0.1", "--port", "" + port, "--save", "");
     Collections.addAll(command, "--dir", folder.toString(), "--enable-debug-command", "yes");
     command.addAll(flags);
-    try {
-      Files.createDirectories(folder);
-      var output = ProcessBuilder.Redirect.appendTo(log.toFile());
-      process =
-          new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output).start();
-    } catch (IOException cannotStart) {
-      throw new UncheckedIOException(cannotStart);
-    }
+    Unchecked.run(() -> Files.createDirectories(folder));
+    var builder = new ProcessBuilder(command).redirectErrorStream(true);
+    builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+    process = Unchecked.get(builder::start);
   }
 
   /// Sends SIGKILL and starts the process again on its files.
@@ -112,12 +105,8 @@ final class CappedNode {
     if (process == null) {
       throw new IllegalStateException(this + " is not running");
     }
-    try {
-      process.getOutputStream().write(("hear not " + addresses(peers) + "\n").getBytes(ISO_8859_1));
-      process.getOutputStream().flush();
-    } catch (IOException exited) {
-      throw new UncheckedIOException(exited);
-    }
+    Writer orders = process.outputWriter(ISO_8859_1);
+    Unchecked.run(() -> orders.append("hear not " + addresses(peers) + "\n").flush());
   }
 
   /// Pipelines commands on a new connection.
@@ -170,11 +159,7 @@ final class CappedNode {
   }
 
   private List<String> logLines() {
-    try {
-      return Files.exists(log) ? Files.readAllLines(log, ISO_8859_1) : List.of();
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+    return Files.exists(log) ? Unchecked.get(() -> Files.readAllLines(log, ISO_8859_1)) : List.of();
   }
 
   /// The state of the process and its last log lines, for a failure message.

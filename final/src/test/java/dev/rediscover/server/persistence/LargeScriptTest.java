@@ -7,10 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.Wire;
+import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.ServerProcess;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,11 +76,7 @@ final class LargeScriptTest {
   }
 
   private static boolean hasChecksumAfterMulti(Path aof) {
-    try {
-      String log = Files.readString(aof, StandardCharsets.ISO_8859_1);
-      return log.indexOf("#SUM", log.indexOf("MULTI")) > 0;
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+    String log = Unchecked.get(() -> Files.readString(aof, StandardCharsets.ISO_8859_1));
+return log.indexOf("#SUM", log.indexOf("MULTI")) > 0;
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.lessons.fixture.RealRedis;
 import dev.rediscover.server.testing.ConfiguredServer;
+import dev.rediscover.server.testing.ProgramRun;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -106,13 +107,8 @@ class PluginPersistenceTest {
     }
     // Skips the test if Redis is not installed.
     RealRedis.started().close();
-    assertThat(check(folder.resolve("dump.rdb"))).contains("RDB looks OK", "3 keys read");
-  }
-
-  private static String check(Path file) throws IOException {
-    Process tool =
-        new ProcessBuilder("redis-check-rdb", file.toString()).redirectErrorStream(true).start();
-    return new String(tool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String report = ProgramRun.of("redis-check-rdb", "" + folder.resolve("dump.rdb")).output();
+    assertThat(report).contains("RDB looks OK", "3 keys read");
   }
 
   @Test

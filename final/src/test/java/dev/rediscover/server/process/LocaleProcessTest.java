@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rediscover.lessons.fixture.Wire;
+import dev.rediscover.server.testing.ProgramRun;
 import dev.rediscover.server.testing.ServerProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,8 +39,7 @@ class LocaleProcessTest {
         System.getenv("CI") != null || Files.exists(Path.of("/usr/share/i18n/locales/de_DE")),
         "needs the locale definitions of glibc");
     String compiled = folder.resolve(GERMAN).toString();
-    var localedef = new ProcessBuilder("localedef", "-i", "de_DE", "-f", "ISO-8859-1", compiled);
-    assertThat(localedef.start().waitFor()).isZero();
+    ProgramRun.of("localedef", "-i", "de_DE", "-f", "ISO-8859-1", compiled).expect(0);
     List<String> environment =
         List.of(
             "env",

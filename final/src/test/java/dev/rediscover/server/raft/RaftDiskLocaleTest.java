@@ -1,10 +1,10 @@
 package dev.rediscover.server.raft;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rediscover.server.testing.ProgramRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Timeout;
@@ -35,22 +35,18 @@ class RaftDiskLocaleTest {
             && Files.exists(Path.of("/usr/share/locale/de/LC_MESSAGES/libc.mo")),
         "needs the German locale and messages of glibc");
     String locale = "de_DE." + charset;
-    run("localedef", "-i", "de_DE", "-f", charset, locales.resolve(locale).toString());
-    run(
-        "env",
-        "LOCPATH=" + locales,
-        "LC_ALL=" + locale,
-        "LANGUAGE=",
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "--enable-native-access=ALL-UNNAMED",
-        "-cp",
-        System.getProperty("java.class.path"),
-        Member.class.getName());
-  }
-
-  private static void run(String... command) throws Exception {
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-    assertThat(process.waitFor()).as("%s", output).isZero();
+    ProgramRun.of("localedef", "-i", "de_DE", "-f", charset, locales.resolve(locale).toString())
+        .expect(0);
+    ProgramRun.of(
+            "env",
+            "LOCPATH=" + locales,
+            "LC_ALL=" + locale,
+            "LANGUAGE=",
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "--enable-native-access=ALL-UNNAMED",
+            "-cp",
+            System.getProperty("java.class.path"),
+            Member.class.getName())
+        .expect(0);
   }
 }

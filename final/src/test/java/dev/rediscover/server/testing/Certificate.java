@@ -2,7 +2,6 @@ package dev.rediscover.server.testing;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -23,34 +22,28 @@ public record Certificate(KeyStore store, Path certificate, Path key) {
   private static final String PASSWORD = "only for tests";
 
   public static Certificate make(Path folder, String name)
-      throws IOException, InterruptedException, GeneralSecurityException {
+      throws IOException, GeneralSecurityException {
     Path file = folder.resolve(name + ".p12");
-    Process keytool =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                "-J-XX:TieredStopAtLevel=1",
-                "-J-XX:+UseSerialGC",
-                "-genkeypair",
-                "-alias",
-                name,
-                "-keyalg",
-                "EC",
-                "-dname",
-                "CN=" + name,
-                "-validity",
-                "2",
-                "-storetype",
-                "PKCS12",
-                "-storepass",
-                PASSWORD,
-                "-keystore",
-                file.toString())
-            .redirectErrorStream(true)
-            .start();
-    String said = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (keytool.waitFor() != 0) {
-      throw new IOException("keytool: " + said);
-    }
+    ProgramRun.of(
+            Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+            "-J-XX:TieredStopAtLevel=1",
+            "-J-XX:+UseSerialGC",
+            "-genkeypair",
+            "-alias",
+            name,
+            "-keyalg",
+            "EC",
+            "-dname",
+            "CN=" + name,
+            "-validity",
+            "2",
+            "-storetype",
+            "PKCS12",
+            "-storepass",
+            PASSWORD,
+            "-keystore",
+            file.toString())
+        .expect(0);
     KeyStore store = KeyStore.getInstance("PKCS12");
     try (InputStream in = Files.newInputStream(file)) {
       store.load(in, PASSWORD.toCharArray());
@@ -99,10 +92,8 @@ public record Certificate(KeyStore store, Path certificate, Path key) {
   }
 
   /// What `redis-cli` says if it encrypts, and believes this certificate.
-  public String cli(String... words) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of("redis-cli", "--tls"));
-    command.addAll(List.of("--cacert", certificate.toString()));
-    command.addAll(List.of(words));
-    return ClusterFolder.run(command.toArray(String[]::new));
+  public String cli(String... words) {
+    String[] program = {"redis-cli", "--tls", "--cacert", certificate.toString()};
+    return ClusterFolder.run(ConfiguredServer.concat(program, words));
   }
 }

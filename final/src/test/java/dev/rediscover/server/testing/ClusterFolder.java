@@ -6,22 +6,17 @@ import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.RealRedis;
 import dev.rediscover.lessons.fixture.WaitLimit;
 import dev.rediscover.lessons.fixture.Wire;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.rediscover.lessons.io.Unchecked;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /// Nodes of a cluster, ours and real ones, each with a folder of its own.
 ///
 /// Thread: one.
 public final class ClusterFolder implements AutoCloseable {
-
   private final Path folder;
   private final String timeoutMillis;
   private final List<Runnable> stops = new ArrayList<>();
@@ -48,21 +43,17 @@ public final class ClusterFolder implements AutoCloseable {
   }
 
   /// One of ours, with what the last one of that name left in its folder.
-  public RunningServer ours(String name) {
-    try {
-      Path own = Files.createDirectories(folder.resolve(name));
-      List<String> settings = settings();
-      settings.addAll(List.of("dir", own.toString()));
-      if (!encryption.isEmpty()) {
-        settings.addAll(List.of("port", "" + FreePorts.next()));
-      }
-      RunningServer node = RunningServer.startedNow(settings.toArray(String[]::new));
-      stops.add(node::close);
-      return node;
-    } catch (IOException noFolder) {
-      throw new UncheckedIOException(noFolder);
-    }
-  }
+public RunningServer ours(String name) {
+Path own = Unchecked.get(() -> Files.createDirectories(folder.resolve(name)));
+List<String> settings = settings();
+settings.addAll(List.of("dir", own.toString()));
+if (!encryption.isEmpty()) {
+settings.addAll(List.of("port", "" + FreePorts.next()));
+}
+RunningServer node = RunningServer.startedNow(settings.toArray(String[]::new));
+stops.add(node::close);
+return node;
+}
 
   /// A real one.
   public RealRedis theirs() {
@@ -171,24 +162,14 @@ public final class ClusterFolder implements AutoCloseable {
   }
 
   /// What one of Redis' programs says.
-  public static String run(String... command) throws IOException, InterruptedException {
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    process.getOutputStream().close();
-    try {
-      String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      assertThat(process.waitFor(60, TimeUnit.SECONDS)).as(said).isTrue();
-      return said;
-    } finally {
-      process.destroyForcibly();
-    }
-  }
+public static String run(String... command) {
+return Unchecked.get(() -> ProgramRun.of(command)).output();
+}
 
   /// What `redis-cli --cluster` says.
-  public static String tool(String... words) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of("redis-cli", "--cluster"));
-    command.addAll(Arrays.asList(words));
-    return run(command.toArray(String[]::new));
-  }
+public static String tool(String... words) {
+return run(ConfiguredServer.concat(new String[] {"redis-cli", "--cluster"}, words));
+}
 
   /// Ends all nodes.
   @Override

@@ -18,6 +18,7 @@ import dev.rediscover.lessons.fixture.ManualClock;
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.WaitLimit;
 import dev.rediscover.lessons.fixture.Wire;
+import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.pubsub.Kind;
 import dev.rediscover.server.Server;
 import dev.rediscover.server.ServerInternals;
@@ -26,8 +27,6 @@ import dev.rediscover.server.replication.Replication;
 import dev.rediscover.storage.DeferredSave;
 import dev.rediscover.storage.Disk;
 import io.netty.channel.socket.DuplexChannel;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -157,15 +156,9 @@ public final class RunningServer
         config.find(settings[i]).set(settings[i + 1]);
       }
     }
-    try {
-      LongSupplier time = () -> moves ? System.currentTimeMillis() : clock.getAsLong();
-      server =
-          ServerInternals.start(
-              config,
-              new Environment(time, uptime, disk, () -> death.set("exit"), death::set, isEmbedded));
-    } catch (IOException cannotListen) {
-      throw new UncheckedIOException(cannotListen);
-    }
+    LongSupplier time = () -> moves ? System.currentTimeMillis() : clock.getAsLong();
+var environment = new Environment(time, uptime, disk, () -> death.set("exit"), death::set, isEmbedded);
+server = Unchecked.get(() -> ServerInternals.start(config, environment));
   }
 
   public int port() {

@@ -6,13 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.server.testing.Certificate;
+import dev.rediscover.server.testing.ConfiguredServer;
 import dev.rediscover.server.testing.RaftGroup;
 import dev.rediscover.server.testing.RunningServer;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
@@ -28,13 +27,8 @@ class EncryptedGroupTest {
 
   /// Whether a client that goes where it's sent gets this answer. It may not, while the servers choose a leader.
   private static boolean says(String answer, Certificate known, int port, String... words) {
-    List<String> all = new ArrayList<>(List.of("-c", "-p", "" + port));
-    all.addAll(List.of(words));
-    try {
-      return known.cli(all.toArray(String[]::new)).strip().equals(answer);
-    } catch (IOException | InterruptedException failed) {
-      throw new AssertionError(failed);
-    }
+    String[] options = {"-c", "-p", "" + port};
+    return known.cli(ConfiguredServer.concat(options, words)).strip().equals(answer);
   }
 
   @Test

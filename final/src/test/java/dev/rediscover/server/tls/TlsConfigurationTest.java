@@ -1,6 +1,5 @@
 package dev.rediscover.server.tls;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.abort;
@@ -9,6 +8,7 @@ import dev.rediscover.config.Config;
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.server.testing.ConfiguredServer;
 import dev.rediscover.server.testing.FreePorts;
+import dev.rediscover.server.testing.ProgramRun;
 import dev.rediscover.server.testing.RaftGroup;
 import io.netty.handler.ssl.CipherSuiteConverter;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
@@ -39,20 +39,14 @@ final class TlsConfigurationTest {
   @TempDir private static Path folder;
   private int port;
 
-  private static String openssl(String arguments) throws IOException, InterruptedException {
-    Process process =
-        new ProcessBuilder(("openssl " + arguments).split(" ", -1))
-            .directory(folder.toFile())
-            .redirectErrorStream(true)
-            .start();
-    String output = new String(process.getInputStream().readAllBytes(), US_ASCII);
-    assertThat(process.waitFor()).as("openssl %s: %s", arguments, output).isZero();
-    return output.strip();
+  private static String openssl(String arguments) throws IOException {
+    var program = new ProcessBuilder(("openssl " + arguments).split(" ", -1));
+    return ProgramRun.of(program.directory(folder.toFile())).expect(0).strip();
   }
 
   @BeforeAll
   @Timeout(120)
-  static void makeKeys() throws IOException, InterruptedException {
+  static void makeKeys() throws IOException {
     try {
       if (!openssl("version").startsWith("OpenSSL 3")) {
         abort("needs OpenSSL 3");

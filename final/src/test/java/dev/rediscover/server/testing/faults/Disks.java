@@ -1,8 +1,8 @@
 package dev.rediscover.server.testing.faults;
 
+import dev.rediscover.server.testing.ProgramRun;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -68,14 +68,9 @@ public final class Disks implements AutoCloseable {
   }
 
   static void run(String... command) throws IOException {
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    try {
-      if (process.waitFor() != 0) {
-        throw new IOException(String.join(" ", command) + ": " + said.strip());
-      }
-    } catch (InterruptedException interrupted) {
-      throw new IOException(interrupted);
+    ProgramRun run = ProgramRun.of(command);
+    if (run.status() != 0) {
+      throw new IOException(String.join(" ", command) + ": " + run.output().strip());
     }
   }
 

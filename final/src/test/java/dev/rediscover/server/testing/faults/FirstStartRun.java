@@ -3,11 +3,11 @@ package dev.rediscover.server.testing.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.server.testing.FileTrees;
 import dev.rediscover.server.testing.ServerBuild;
 import dev.rediscover.server.testing.faults.HoldingMain.Step;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -134,12 +134,8 @@ public final class FirstStartRun implements AutoCloseable {
   /// The node that has reached the step, or -1.
   private int heldNode() {
     Path claim = HoldingMain.claim(holds);
-    try {
-      String id = Files.exists(claim) ? Files.readString(claim) : "";
-      return group.allAddresses().indexOf(id.replace('_', ':'));
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+    String id = Files.exists(claim) ? Unchecked.get(() -> Files.readString(claim)) : "";
+    return group.allAddresses().indexOf(id.replace('_', ':'));
   }
 
   private void strike(int victim) throws IOException {

@@ -1,9 +1,7 @@
 package dev.rediscover.server.testing.faults;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /// A network of its own for each of some processes, whose links can be cut. Clients reach all of them all the time.
@@ -82,17 +80,7 @@ public final class Links implements AutoCloseable {
   }
 
   private static void ip(String words) throws IOException {
-    List<String> command = new ArrayList<>(List.of("ip"));
-    command.addAll(Arrays.asList(words.split(" ")));
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    try {
-      if (process.waitFor() != 0) {
-        throw new IOException("ip " + words + ": " + said.strip());
-      }
-    } catch (InterruptedException interrupted) {
-      throw new IOException(interrupted);
-    }
+    Disks.run(("ip " + words).split(" "));
   }
 
   boolean canCut() {
