@@ -102,7 +102,7 @@ final class FirstStartTest {
       await("the recording server runs", () -> recordingServers() == 1);
       switch (how) {
         case "SHUTDOWN" -> {
-          try (Wire wire = server.connect(port)) {
+          try (Wire wire = Wire.to(port)) {
             wire.send("SHUTDOWN\r\n");
             assertThat(server.exitCode()).isZero();
           }
@@ -172,7 +172,7 @@ final class FirstStartTest {
 
   private static void assertFirstUsesAreCached(ServerProcess server, Path classes) {
     assertThat(target.resolve("rediscover.aot.log")).content().doesNotContain("Not trained");
-    try (Wire wire = server.connect(server.port())) {
+    try (Wire wire = server.connect()) {
       wire.ask("COMMAND", "DOCS", "GET");
       wire.ask("CLIENT", "INFO");
       wire.ask("EVAL", "return 1", "0");

@@ -53,7 +53,7 @@ final class LaunchTest {
             .command(Main.class);
     command.addAll(List.of("--bind", "127.0.0.1", "--port", "0"));
     try (ServerProcess server = ServerProcess.begin(command);
-        Wire wire = server.connect(server.port())) {
+        Wire wire = server.connect()) {
       wire.send("SHUTDOWN SAVE\r\n");
       assertThat(server.exitCode()).isZero();
       assertThat(server.output()).doesNotContain("Native heap trim is not supported");

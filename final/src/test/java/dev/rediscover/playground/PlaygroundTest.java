@@ -7,16 +7,13 @@ import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.ServerBuild;
-import java.io.BufferedReader;
-import java.io.IOException;
+import dev.rediscover.server.testing.ServerProcess;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,34 +28,22 @@ class PlaygroundTest {
   @TempDir private Path folder;
   private final int firstPort = FreePorts.series(2, 1);
 
-  private Process start() throws IOException {
+  private ServerProcess start() {
     List<String> command = ServerBuild.cached().with("-Xmx128m").command(Main.class);
     command.addAll(List.of("--cluster", "2", "--cluster-replicas", "0"));
     command.addAll(List.of("--port", "" + firstPort, "--admin-port", "" + FreePorts.next()));
     command.addAll(List.of("--dir", folder.toString()));
-    return new ProcessBuilder(command).redirectErrorStream(true).start();
+    return ServerProcess.begin(command);
   }
 
   /// Reads up to the end of what it tells at the start.
-  private static String table(Process playground) throws IOException {
-    StringBuilder text = new StringBuilder();
-    BufferedReader output = playground.inputReader();
-    String line = "";
-    while (!line.startsWith("Ctrl-C")) {
-      line = output.readLine();
-      assertThat(line).as("it ended: %s", text).isNotNull();
-      text.append(line).append('\n');
-    }
-    return text.toString();
+  private static String table(ServerProcess playground) {
+    playground.readUntil("Ctrl-C", "the playground did not start");
+    return playground.output();
   }
 
   private static List<Integer> ports(String table) {
-    List<Integer> ports = new ArrayList<>();
-    Matcher node = NODE.matcher(table);
-    while (node.find()) {
-      ports.add(Integer.valueOf(node.group(1)));
-    }
-    return ports;
+    return NODE.matcher(table).results().map(node -> Integer.valueOf(node.group(1))).toList();
   }
 
   private static void press(int page, String button, String node) throws Exception {
@@ -94,15 +79,15 @@ class PlaygroundTest {
 
   @Test
   void cluster_isMade_goesOn_andLeavesNothingBehind() throws Exception {
-    Process playground = start();
     List<ProcessHandle> nodes;
     List<Integer> ports;
-    try {
+    // Closing kills the playground, so it has no time to tell its nodes.
+    try (ServerProcess playground = start()) {
       String table = table(playground);
       assertThat(table).contains("A new cluster is ready.");
       ports = ports(table);
       assertThat(ports).hasSize(2);
-      nodes = playground.children().toList();
+      nodes = playground.process().children().toList();
       assertThat(nodes).hasSize(2);
       awaitReply(ports, "+OK\r\n", "SET", "a", "1");
       try (Wire wire = Wire.to(ports.getFirst())) {
@@ -110,28 +95,25 @@ class PlaygroundTest {
         int page = Integer.parseInt(table.replaceAll("(?s).*localhost:(\\d+)/.*", "$1"));
         assertThat(post(page, "add", "nonsense")).contains("expected a flat JSON object");
         press(page, "stop", id);
-        assertThat(playground.children()).hasSize(1);
+        assertThat(playground.process().children()).hasSize(1);
         press(page, "start", id);
-        assertThat(playground.children()).hasSize(2);
+        assertThat(playground.process().children()).hasSize(2);
       }
-      nodes = playground.children().toList();
-    } finally {
-      // It has no time to tell them.
-      playground.destroyForcibly();
+      nodes = playground.process().children().toList();
     }
     awaitEnd(nodes);
 
-    Process again = start();
+    ServerProcess again = start();
     try {
       String table = table(again);
       assertThat(table).contains("The existing cluster has been restarted.");
       assertThat(ports(table)).isEqualTo(ports);
       awaitReply(ports, "$1\r\n1\r\n", "GET", "a");
-      nodes = again.children().toList();
+      nodes = again.process().children().toList();
     } finally {
-      again.destroy();
+      again.process().destroy();
     }
-    assertThat(again.waitFor()).isZero();
+    assertThat(again.process().waitFor()).isZero();
     assertThat(nodes).noneMatch(ProcessHandle::isAlive);
   }
 }

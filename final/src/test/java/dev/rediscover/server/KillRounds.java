@@ -35,11 +35,8 @@ final class KillRounds extends CrashRounds {
   @Override
   void start() {
     server =
-        ServerProcess.start(
-            "--port",
-            "0",
-            "--dir",
-            folder.toString(),
+        ServerProcess.startIn(
+            folder,
             "--appendonly",
             "yes",
             "--appendfsync",

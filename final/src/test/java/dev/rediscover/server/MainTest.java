@@ -33,8 +33,7 @@ final class MainTest {
     assumeFalse(
         signal.equals("INT") && isInterruptIgnored(), "whoever started this ignores SIGINT");
     try (ServerProcess server = ServerProcess.start("--port", "0")) {
-      int port = server.port();
-      Wire wire = server.connect(port);
+      Wire wire = server.connect();
       assertThat(wire.ask("PING")).isEqualTo("+PONG\r\n");
       server.signal(signal);
       assertThat(wire.readToEnd()).isEmpty();
@@ -58,7 +57,7 @@ final class MainTest {
   @Test
   void sigterm_whileCommandsRun_cutsNoReply() {
     try (ServerProcess server = ServerProcess.start("--port", "0")) {
-      Wire wire = server.connect(server.port());
+      Wire wire = server.connect();
       assertThat(wire.send("PING\r\n".repeat(1000)).read(7)).isEqualTo("+PONG\r\n");
       server.signal("TERM");
       assertThat(wire.readToEnd().replace("+PONG\r\n", "")).isEmpty();
@@ -69,7 +68,7 @@ final class MainTest {
   @Test
   void shutdownNosave_endsItWithCode0() {
     try (ServerProcess server = ServerProcess.start("--port", "0")) {
-      Wire wire = server.connect(server.port());
+      Wire wire = server.connect();
       assertThat(wire.sendCommand("SHUTDOWN", "NOSAVE").readToEnd()).isEmpty();
       assertThat(server.exitCode()).isZero();
       assertThat(server.output()).contains("bye bye...").doesNotContain("bye\n", "Exception");
@@ -95,7 +94,7 @@ final class MainTest {
             "pass",
             "--bind",
             "127.0.0.1")) {
-      Wire wire = server.connect(server.port());
+      Wire wire = server.connect();
       assertThat(wire.ask("GET", "k")).startsWith("-NOAUTH");
       wire.ask("AUTH", "pass");
       assertThat(wire.ask("CONFIG", "GET", "maxmemory")).contains("\r\n20971520\r\n");
@@ -148,8 +147,7 @@ final class MainTest {
   void whatKeepsItFromStarting_isInTheLogFile_andOnTheTerminal(@TempDir Path folder)
       throws IOException {
     Files.writeString(folder.resolve("dump.rdb"), "no snapshot");
-    try (ServerProcess server =
-        ServerProcess.start("--port", "0", "--dir", "" + folder, "--logfile", "server.log")) {
+    try (ServerProcess server = ServerProcess.startIn(folder, "--logfile", "server.log")) {
       assertThat(server.exitCode()).isEqualTo(CANNOT_START);
       String why = "dump.rdb: Not an RDB file: it begins with \"no snapsh\".";
       assertThat(server.output()).isEqualTo("rediscover: " + why);

@@ -4,8 +4,7 @@ import dev.rediscover.lessons.fixture.NodeTests;
 import dev.rediscover.playground.Main;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.ServerBuild;
-import java.io.BufferedReader;
-import java.io.IOException;
+import dev.rediscover.server.testing.ServerProcess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -28,20 +27,17 @@ final class PageTest {
   }
 
   @Test
-  void page_ofAClusterPlayground_tellsTheTruthUnderEachFault(@TempDir Path folder)
-      throws IOException, InterruptedException {
+  void page_ofAClusterPlayground_tellsTheTruthUnderEachFault(@TempDir Path folder) {
     runTests("playground.js", "--cluster", folder);
   }
 
   @Test
-  void page_ofARaftPlayground_tellsTheTruthUnderEachFault(@TempDir Path folder)
-      throws IOException, InterruptedException {
+  void page_ofARaftPlayground_tellsTheTruthUnderEachFault(@TempDir Path folder) {
     runTests("raft.js", "--raft", folder);
   }
 
   /// @param kind of playground, which has three nodes
-  private void runTests(String file, String kind, Path folder)
-      throws IOException, InterruptedException {
+  private void runTests(String file, String kind, Path folder) {
     List<String> command = ServerBuild.cached().with("-Xmx200m").command(Main.class);
     command.addAll(List.of(kind, "3", "--dir", folder.toString()));
     command.addAll(List.of("--port", "" + FreePorts.series(NODES_MAX, 1)));
@@ -50,24 +46,14 @@ final class PageTest {
     command.addAll(List.of("--raft-election-timeout", "1500"));
     // However long the test takes, a replica that was partitioned may take over.
     command.addAll(List.of("--cluster-replica-validity-factor", "0"));
-    Process playground = new ProcessBuilder(command).redirectErrorStream(true).start();
+    ServerProcess playground = ServerProcess.begin(command);
     try {
-      String page = addressOfPage(playground.inputReader());
+      String line = playground.readUntil("http://", "the playground did not start");
+      String page = line.substring(line.indexOf("http://"));
       tests.run(Map.of("PAGE", page, "PLAYGROUND_PID", "" + playground.pid()), file);
     } finally {
-      playground.destroy();
-      playground.waitFor();
+      playground.process().destroy();
+      playground.process().onExit().join();
     }
-  }
-
-  private static String addressOfPage(BufferedReader output) throws IOException {
-    StringBuilder said = new StringBuilder();
-    for (String line = output.readLine(); line != null; line = output.readLine()) {
-      said.append(line).append('\n');
-      if (line.contains("http://")) {
-        return line.substring(line.indexOf("http://"));
-      }
-    }
-    throw new AssertionError("the playground did not start: " + said);
   }
 }

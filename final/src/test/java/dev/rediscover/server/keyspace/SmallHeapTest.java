@@ -25,8 +25,7 @@ final class SmallHeapTest {
   @TempDir private Path folder;
 
   private ServerProcess start() {
-    return ServerProcess.startBy(
-        SMALL_HEAP, "--port", "0", "--dir", folder.toString(), "--appendonly", "yes");
+    return ServerProcess.startIn(SMALL_HEAP, folder, "--appendonly", "yes");
   }
 
   private static String mset(Wire wire, int first) {
@@ -48,7 +47,7 @@ final class SmallHeapTest {
   }
 
   private static void sendLargeRequests(ServerProcess server, Wire wire) {
-    try (Wire large = server.connect(server.port())) {
+    try (Wire large = server.connect()) {
       large.flood(repeating("EXISTS", "k", 500_000));
       assertThat(large.reply()).matches("(:0|-OOM .*)\r\n");
     }
@@ -63,7 +62,7 @@ final class SmallHeapTest {
     assertThat(wire.ask("EVAL", "redis.call('DEL', 'set2') " + endless, "0"))
         .startsWith("-ERR Script stopped after a write");
 
-    try (Wire unread = server.connect(server.port())) {
+    try (Wire unread = server.connect()) {
       unread.flood("GET k0\r\n".repeat(20_000));
       Poll.eventually(
           "the client is refused", () -> wire.ask("CLIENT", "LIST").contains("flags=c"));
@@ -78,18 +77,17 @@ final class SmallHeapTest {
   @Test
   void repeatedLargeWrites_areAccepted_andLeaveOlderKeys() {
     List<String> heap = List.of("env", "_JAVA_OPTIONS=-Xmx128m -Xmn4m");
-    String[] flags = {"--port", "0", "--dir", folder.toString(), "--appendonly", "yes"};
     int keys = 1800;
-    try (ServerProcess server = ServerProcess.startBy(heap, flags);
-        Wire wire = server.connect(server.port())) {
+    try (ServerProcess server = ServerProcess.startIn(heap, folder, "--appendonly", "yes");
+        Wire wire = server.connect()) {
       wire.ask("CONFIG", "SET", "maxmemory-policy", "allkeys-lru", "appendfsync", "always");
       for (int i = 0; i < 6; i++) {
         assertThat(mset(wire, i * keys, keys)).isEqualTo("+OK\r\n");
         assertThat(wire.ask("EXISTS", "k" + Math.max(0, i - 1) * keys)).isEqualTo(":1\r\n");
       }
     }
-    try (ServerProcess server = ServerProcess.startBy(heap, flags);
-        Wire wire = server.connect(server.port())) {
+    try (ServerProcess server = ServerProcess.startIn(heap, folder, "--appendonly", "yes");
+        Wire wire = server.connect()) {
       assertThat(wire.ask("EXISTS", "k" + 5 * keys, "k" + (6 * keys - 1))).isEqualTo(":2\r\n");
     }
   }
@@ -98,7 +96,7 @@ final class SmallHeapTest {
   void fullHeap_refusesWholeCommands_answersLargeRequests_savesExitsAndRestarts_thenEvicts() {
     int keys = 0;
     try (ServerProcess server = start();
-        Wire wire = server.connect(server.port())) {
+        Wire wire = server.connect()) {
       wire.ask("SADD", "set", "m".repeat(1000));
       wire.ask("SADD", "set2", "m");
       String reply = mset(wire, keys);
@@ -117,7 +115,7 @@ final class SmallHeapTest {
       assertThat(server.output()).doesNotContain("OutOfMemoryError");
     }
     try (ServerProcess server = start();
-        Wire wire = server.connect(server.port())) {
+        Wire wire = server.connect()) {
       assertThat(wire.ask("DBSIZE")).isEqualTo(":" + keys + "\r\n");
       wire.ask("CONFIG", "SET", "appendonly", "no");
       wire.ask("CONFIG", "SET", "maxmemory", "1gb", "maxmemory-policy", "allkeys-lru");

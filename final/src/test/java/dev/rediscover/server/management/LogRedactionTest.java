@@ -3,7 +3,6 @@ package dev.rediscover.server.management;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.fixture.Wire;
-import dev.rediscover.server.testing.ConfiguredServer;
 import dev.rediscover.server.testing.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,10 +18,9 @@ final class LogRedactionTest {
   void errorReplyFromTheAofIsRedacted(@TempDir Path folder) throws IOException {
     Files.writeString(
         folder.resolve("appendonly.aof"), "*3\r\n$8\r\nXPENDING\r\n$7\r\nprivate\r\n$1\r\ng\r\n");
-    String[] flags = {"--port=0", "--appendonly=yes", "--hide-user-data-from-log=yes"};
-    try (ServerProcess server =
-            ServerProcess.start(ConfiguredServer.concat(flags, "--dir", folder.toString()));
-        Wire wire = server.connect(server.port())) {
+    String[] flags = {"--appendonly=yes", "--hide-user-data-from-log=yes"};
+    try (ServerProcess server = ServerProcess.startIn(folder, flags);
+        Wire wire = server.connect()) {
       wire.send("SHUTDOWN\r\n");
       assertThat(server.exitCode()).isZero();
       assertThat(server.output()).contains("*redacted*").doesNotContain("'private'");

@@ -58,7 +58,7 @@ final class ReplyMemoryTest {
   }
 
   private Wire connect() {
-    wires.add(server.connect(server.port()));
+    wires.add(server.connect());
     return wires.getLast();
   }
 

@@ -26,17 +26,20 @@ final class DirectoryLockTest {
 
   @TempDir private Path dir;
 
+private void assertProcessIsRefused(String... flags) {
+try (ServerProcess other = ServerProcess.startIn(dir, flags)) {
+assertThatThrownBy(other::port).hasMessageContaining(IN_USE);
+assertThat(other.exitCode()).isEqualTo(1);
+}
+}
+
   @Test
   void secondServerOnOneAof_isRefused_inThisJvmAndInAnother() {
     try (RunningServer first = startWithAof(dir)) {
       ask(first, "SET", "a", "1");
       assertThatThrownBy(() -> startWithAof(dir).close()).hasMessageContaining(IN_USE);
       // The refusal within this JVM must not have dropped the operating system's lock.
-      try (ServerProcess other =
-          ServerProcess.start("--port", "0", "--dir", dir.toString(), "--appendonly", "yes")) {
-        assertThatThrownBy(other::port).hasMessageContaining(IN_USE);
-        assertThat(other.exitCode()).isEqualTo(1);
-      }
+      assertProcessIsRefused("--appendonly", "yes");
       ask(first, "SET", "b", "1");
     }
     try (RunningServer again = startWithAof(dir)) {
@@ -103,10 +106,7 @@ final class DirectoryLockTest {
       assertThat(ask(second, "DBSIZE")).isEqualTo(":1\r\n");
       assertThat(leftByACrash).exists();
       assertThatThrownBy(() -> startWithAof(dir).close()).hasMessageContaining(IN_USE);
-      try (ServerProcess other =
-          ServerProcess.start("--port", "0", "--dir", dir.toString(), "--appendonly", "yes")) {
-        assertThatThrownBy(other::port).hasMessageContaining(IN_USE);
-      }
+      assertProcessIsRefused("--appendonly", "yes");
     }
   }
 
@@ -128,11 +128,7 @@ final class DirectoryLockTest {
           .as("before the first save")
           .hasMessageContainingAll(IN_USE, "dbfilename");
       assertThat(ask(old, "SAVE")).isEqualTo(OK);
-      try (ServerProcess other =
-          ServerProcess.start("--port", "0", "--dir", dir.toString(), "--save", "3600 1")) {
-        assertThatThrownBy(other::port).hasMessageContaining(IN_USE);
-        assertThat(other.exitCode()).isEqualTo(1);
-      }
+      assertProcessIsRefused("--save", "3600 1");
     }
     assertThat(dir.toFile().list()).containsExactly("dump.rdb");
     assertRecovers(serverOn(dir, saving), Map.of("who", "old"));
@@ -194,10 +190,7 @@ final class DirectoryLockTest {
     Path file = dir.resolve("nodes.conf");
     try (NodesFile _ = new NodesFile(file)) {
       assertThatThrownBy(() -> new NodesFile(file)).hasMessageContaining(IN_USE);
-      try (ServerProcess other =
-          ServerProcess.start("--port", "0", "--dir", dir.toString(), "--cluster-enabled", "yes")) {
-        assertThatThrownBy(other::port).hasMessageContaining(IN_USE);
-      }
+      assertProcessIsRefused("--cluster-enabled", "yes");
     }
   }
 }

@@ -55,10 +55,9 @@ final class LargeScriptTest {
     List<String> limited =
         List.of("bash", "-c", "ulimit -f 18432 && _JAVA_OPTIONS=-Xmx96m exec \"$@\"", "bash");
     try (var process =
-            ServerProcess.startBy(
-                limited, "--port=0", "--dir=" + dir, "--appendonly=yes", "--appendfsync=" + fsync);
-        Wire wire = process.connect(process.port());
-        Wire other = process.connect(process.port())) {
+            ServerProcess.startIn(limited, dir, "--appendonly=yes", "--appendfsync=" + fsync);
+        Wire wire = process.connect();
+        Wire other = process.connect()) {
       wire.ask("SET", "k", "old");
       wire.sendCommand("EVAL", OVERWRITE, "0", "480");
       if (fsync.equals("always")) {

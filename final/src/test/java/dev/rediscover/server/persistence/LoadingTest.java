@@ -33,16 +33,9 @@ final class LoadingTest {
       server.ask("SAVE");
     }
     try (ServerProcess server =
-            ServerProcess.start(
-                "--port",
-                "0",
-                "--dir",
-                "" + folder,
-                "--appendonly",
-                appendOnly,
-                "--key-load-delay",
-                "60000000");
-        Wire wire = server.connect(server.earlyPort())) {
+            ServerProcess.startIn(
+                folder, "--appendonly", appendOnly, "--key-load-delay", "60000000");
+        Wire wire = Wire.to(server.earlyPort())) {
       assertThat(wire.ask("GET", "a")).isEqualTo(PATIENCE);
       assertThat(wire.ask("CONFIG", "SET", "appendonly", "yes")).isEqualTo(PATIENCE);
       assertThat(wire.ask("CONFIG", "SET", "dir", "/")).startsWith("-");
@@ -65,14 +58,13 @@ final class LoadingTest {
       server.ask("SAVE");
     }
     try (ServerProcess server =
-            ServerProcess.start(
-                "--port=0",
-                "--dir=" + folder,
+            ServerProcess.startIn(
+                folder,
                 "--appendonly=" + appendOnly,
                 "--key-load-delay=60000000",
                 "--save",
                 "3600 1");
-        Wire wire = server.connect(server.earlyPort())) {
+        Wire wire = Wire.to(server.earlyPort())) {
       assertThat(wire.ask("GET", "a")).isEqualTo(PATIENCE);
       server.signal(signal);
       server.exitCode();

@@ -21,9 +21,7 @@ final class DescriptorLimitTest {
 
   @Test
   void limitWithoutRoomForAClient_preventsTheStart(@TempDir Path folder) {
-    try (var server =
-        ServerProcess.startBy(
-            LIMITED, "--raft-shards", "4", "--port", "0", "--dir", folder.toString())) {
+    try (var server = ServerProcess.startIn(LIMITED, folder, "--raft-shards", "4")) {
       assertThat(server.exitCode()).isOne();
       assertThat(server.output()).contains("only 256 files", "ulimit -n");
     }
@@ -32,9 +30,7 @@ final class DescriptorLimitTest {
   @Test
   void moreClientsThanDescriptors_leaveEnoughForSaving(@TempDir Path folder) {
     var crowd = new ArrayList<Wire>();
-    try (var server =
-            ServerProcess.startBy(
-                LIMITED, "--bind", "127.0.0.1", "--port", "0", "--dir", folder.toString());
+    try (var server = ServerProcess.startIn(LIMITED, folder, "--bind", "127.0.0.1");
         Wire wire = Wire.to(server.port())) {
       assertThat(wire.ask("SET", "a", "1")).isEqualTo("+OK\r\n");
       for (int i = 0; i < 300; i++) {

@@ -3,21 +3,18 @@ package dev.rediscover.server.process;
 import static dev.rediscover.server.testing.DataDirectories.ask;
 import static dev.rediscover.server.testing.DataDirectories.assertRecovers;
 import static dev.rediscover.server.testing.DataDirectories.serverOn;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.fixture.WaitLimit;
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.ServerBuild;
-import java.io.BufferedReader;
-import java.io.IOException;
+import dev.rediscover.server.testing.ServerProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,48 +22,31 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// A fatal error exits with a non-zero status and does not save.
 final class ExitStatusTest {
-  private static final String READY = "Ready to accept connections on port ";
-
   @TempDir private Path folder;
-  private Process process;
+  @AutoClose private ServerProcess process;
 
-  private void start(String heap, String fault, String... flags) throws IOException {
+  private void start(String heap, String fault, String... flags) {
     List<String> command = ServerBuild.cached().with("-Xmx" + heap).command(FaultyMain.class);
     command.addAll(List.of(fault, "--port", "0"));
     command.addAll(List.of("--bind", "127.0.0.1", "--dir", folder.toString(), "--save", "3600 1"));
     command.addAll(List.of(flags));
-    process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    process = ServerProcess.begin(command);
   }
 
-  private Wire connect() throws IOException {
-    BufferedReader output = process.inputReader(UTF_8);
-    for (String line = output.readLine(); line != null; line = output.readLine()) {
-      if (line.contains(READY)) {
-        return Wire.to(Integer.parseInt(line.substring(line.indexOf(READY) + READY.length())));
-      }
-    }
-    throw new AssertionError("the server exited before it was ready");
-  }
-
-  private int exitStatus() throws InterruptedException {
-    assertThat(process.waitFor(WaitLimit.seconds() * 3L, TimeUnit.SECONDS)).as("exited").isTrue();
-    return process.exitValue();
-  }
-
-  @AfterEach
-  void kill() throws InterruptedException {
-    process.destroyForcibly().waitFor();
-  }
+private int exitStatus() {
+Poll.until("the server exits", () -> !process.process().isAlive());
+return process.exitCode();
+}
 
   @ParameterizedTest
   @ValueSource(strings = {"exit", "error"})
   void fatalError_exitsWithStatus1_andDoesNotSave(String fault) throws Exception {
     start("128m", fault);
-    try (Wire wire = connect()) {
+    try (Wire wire = process.connect()) {
       wire.ask("SET", "a", "1");
       wire.ask("SAVE");
       wire.ask("SET", "a", "unsaved");
-      process.getOutputStream().close();
+      process.process().getOutputStream().close();
       assertThat(exitStatus()).isEqualTo(1);
     }
     assertRecovers(serverOn(folder), Map.of("a", "1"));
@@ -75,7 +55,7 @@ final class ExitStatusTest {
   @Test
   void forcedShutdownThatCannotSave_exitsWithStatus1() throws Exception {
     start("128m", "none", "--appendonly", "yes");
-    try (Wire wire = connect()) {
+    try (Wire wire = process.connect()) {
       wire.ask("SET", "a", "1");
       Files.createDirectories(folder.resolve("dump.rdb/in-the-way"));
       wire.sendCommand("SHUTDOWN", "FORCE");

@@ -39,8 +39,8 @@ final class FirstUseTest {
   private List<String> initializedBy(String... command) throws IOException {
     Path log = folder.resolve("classes.log");
     List<String> environment = List.of("env", "JAVA_TOOL_OPTIONS=-Xlog:class+init:file=" + log);
-    try (var server = ServerProcess.startBy(environment, "--port", "0", "--dir", "" + folder);
-        Wire wire = server.connect(server.port())) {
+    try (var server = ServerProcess.startIn(environment, folder);
+        Wire wire = server.connect()) {
       wire.ask("PING");
       int before = Files.readAllLines(log).size();
       assertThat(wire.ask(command)).startsWith("$");

@@ -51,7 +51,7 @@ final class RaftLargeScriptTest {
   void script_isRefusedAtTheCeiling_andALogLargerThanTheHeapIsReplayed() {
     String last;
     try (ServerProcess member = start();
-        Wire wire = member.connect(member.port())) {
+        Wire wire = member.connect()) {
       awaitLeader(wire);
       for (int i = 0; i < 2; i++) {
         assertThat(wire.ask("EVAL", UNTIL_REFUSED, "0")).matches(":\\d{3,4}\r\n");
@@ -59,7 +59,7 @@ final class RaftLargeScriptTest {
       last = wire.ask("GET", "k");
     }
     try (ServerProcess member = start();
-        Wire wire = member.connect(member.port())) {
+        Wire wire = member.connect()) {
       awaitLeader(wire);
       assertThat(wire.ask("GET", "k")).isEqualTo(last);
     }

@@ -55,10 +55,8 @@ final class ReplicaMemoryTest {
     List<String> heap = List.of("env", "_JAVA_OPTIONS=-Xmx48m -Xmn4m");
     try (RunningServer primary = primary();
         Wire wire = primary.connect();
-        ServerProcess replica =
-            ServerProcess.startBy(
-                heap, "--port", "0", "--dir", replicaDir.toString(), "--appendonly", "yes");
-        Wire toReplica = replica.connect(replica.port())) {
+        ServerProcess replica = ServerProcess.startIn(heap, replicaDir, "--appendonly", "yes");
+        Wire toReplica = replica.connect()) {
       follow(toReplica, primary);
       overwrite(wire, 1100, toReplica);
       Poll.eventually(

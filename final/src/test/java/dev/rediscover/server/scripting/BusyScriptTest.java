@@ -194,10 +194,9 @@ final class BusyScriptTest {
   @ValueSource(strings = {"always", "everysec"})
   void shutdownWithoutSaving_restartsWithoutTheScriptsWrites(String fsync, @TempDir Path dir) {
     try (var process =
-            ServerProcess.start(
-                "--port=0", "--dir=" + dir, "--appendonly=yes", "--appendfsync=" + fsync);
-        Wire its = process.connect(process.port());
-        Wire other = process.connect(process.port())) {
+            ServerProcess.startIn(dir, "--appendonly=yes", "--appendfsync=" + fsync);
+        Wire its = process.connect();
+        Wire other = process.connect()) {
       its.ask("CONFIG", "SET", "busy-reply-threshold", "1");
       its.ask("SET", "a", "old");
       its.sendCommand(
@@ -215,16 +214,12 @@ final class BusyScriptTest {
         dir.resolve("appendonly.aof"),
         "*3\r\n$4\r\nEVAL\r\n$17\r\nwhile true do end\r\n$1\r\n0\r\n");
     try (var loading =
-            ServerProcess.start(
-                "--port",
-                "0",
-                "--dir",
-                dir.toString(),
+            ServerProcess.startIn(dir,
                 "--appendonly",
                 "yes",
                 "--busy-reply-threshold",
                 "1");
-        Wire client = loading.connect(loading.earlyPort())) {
+        Wire client = Wire.to(loading.earlyPort())) {
       // TIME is allowed during loading, so only the script can refuse it.
       Poll.until("the script becomes busy", () -> client.ask("TIME").equals(BUSY));
       assertThat(client.ask("GET", "k")).startsWith("-LOADING");

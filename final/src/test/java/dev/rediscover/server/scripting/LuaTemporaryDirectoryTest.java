@@ -36,8 +36,8 @@ final class LuaTemporaryDirectoryTest {
       throws IOException {
     List<String> environment = List.of("env", "JAVA_TOOL_OPTIONS=-Dos.arch=sparc");
     try (ServerProcess server =
-            ServerProcess.startBy(environment, "--port", "0", "--dir", data.toString());
-        Wire wire = server.connect(server.port())) {
+            ServerProcess.startIn(environment, data);
+        Wire wire = server.connect()) {
       assertThat(wire.ask("EVAL", "return 1", "0"))
           .startsWith(UNAVAILABLE)
           .contains("supported on x86-64 and AArch64, but this processor is sparc")
@@ -59,7 +59,7 @@ final class LuaTemporaryDirectoryTest {
     Path temporary = Files.createFile(root.resolve("tmp"));
     List<String> environment = List.of("env", "JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=" + temporary);
     try (ServerProcess server = ServerProcess.startBy(environment, "--port", "0", "--dir", data);
-        Wire wire = server.connect(server.port())) {
+        Wire wire = server.connect()) {
       assertThat(wire.ask("EVAL", "return 1", "0"))
           .startsWith(UNAVAILABLE)
           .contains(temporary.toString(), "noexec");

@@ -1,11 +1,10 @@
 package dev.rediscover.server.testing;
 
+import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.lessons.limits.ProcessCpu;
 import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,6 +43,17 @@ public final class ServerProcess implements AutoCloseable {
   /// Starts a server; it may be about to end with an error.
   public static ServerProcess start(String... flags) {
     return startBy(List.of(), flags);
+  }
+
+  /// Starts a server on a free port, with its files in `dir`.
+  public static ServerProcess startIn(Path dir, String... flags) {
+    return startIn(List.of(), dir, flags);
+  }
+
+  /// The same by way of a program, as in [#startBy].
+  public static ServerProcess startIn(List<String> program, Path dir, String... flags) {
+    String[] first = {"--port", "0", "--dir", dir.toString()};
+    return startBy(program, ConfiguredServer.concat(first, flags));
   }
 
   /// The same by way of a program that becomes the server, as `nice` does.
@@ -105,29 +115,35 @@ public final class ServerProcess implements AutoCloseable {
   }
 
   private int portBehind(String words) {
-    for (String line = readLine(); line != null; line = readLine()) {
-      int at = line.indexOf(words);
-      if (at >= 0) {
-        return Integer.parseInt(line.substring(at + words.length()).replaceFirst("\\D.*", ""));
-      }
-    }
-    throw new AssertionError("the server ended before it listened: " + lines);
+    String line = readUntil(words, "the server ended before it listened");
+    return Integer.parseInt(line.split(words, 2)[1].replaceFirst("\\D.*", ""));
   }
 
-  public Wire connect(int port) {
-    return Wire.to(port);
+  /// Reads the output up to a line that contains `words`, and returns that line.
+  public String readUntil(String words, String failure) {
+    for (String line = readLine(); line != null; line = readLine()) {
+      if (line.contains(words)) {
+        return line;
+      }
+    }
+    throw new AssertionError(failure + ": " + lines);
+  }
+
+  /// Waits until it serves clients, and opens a connection.
+  public Wire connect() {
+    return Wire.to(port());
   }
 
   private String readLine() {
-    try {
-      String line = output.readLine();
-      if (line != null) {
-        lines.add(line);
-      }
-      return line;
-    } catch (IOException gone) {
-      throw new UncheckedIOException(gone);
+    String line = Unchecked.get(output::readLine);
+    if (line != null) {
+      lines.add(line);
     }
+    return line;
+  }
+
+  public Process process() {
+    return process;
   }
 
   public long pid() {
@@ -167,10 +183,6 @@ public final class ServerProcess implements AutoCloseable {
   @Override
   public void close() {
     process.destroyForcibly();
-    try {
-      process.waitFor(10, TimeUnit.SECONDS);
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    Poll.within(Duration.ofSeconds(10), () -> !process.isAlive());
   }
 }

@@ -25,12 +25,8 @@ class HostNameLookupTest {
   @TempDir private Path folder;
 
   private ServerProcess start(Path hosts) {
-    return ServerProcess.startBy(
-        List.of("env", "JAVA_TOOL_OPTIONS=-Djdk.net.hosts.file=" + hosts),
-        "--port",
-        "0",
-        "--dir",
-        folder.toString());
+    return ServerProcess.startIn(
+        List.of("env", "JAVA_TOOL_OPTIONS=-Djdk.net.hosts.file=" + hosts), folder);
   }
 
   @Test
@@ -38,7 +34,7 @@ class HostNameLookupTest {
     Path hosts = Files.createFile(folder.resolve("hosts"));
     try (RunningServer target = RunningServer.started();
         ServerProcess server = start(hosts);
-        Wire client = server.connect(server.port())) {
+        Wire client = server.connect()) {
       String[] migrate = {"MIGRATE", "target", String.valueOf(target.port()), "k", "0", "60000"};
       client.ask("SET", "k", "v");
       assertThat(client.ask(migrate)).startsWith("-IOERR");
@@ -54,7 +50,7 @@ class HostNameLookupTest {
     Path hosts = Files.createFile(folder.resolve("hosts"));
     try (RunningServer primary = RunningServer.startedNow("repl-diskless-sync-delay", "0");
         ServerProcess replica = start(hosts);
-        Wire client = replica.connect(replica.port())) {
+        Wire client = replica.connect()) {
       // A lookup that reads a named pipe lasts until the test closes the other end.
       Files.delete(hosts);
       assertThat(new ProcessBuilder("mkfifo", hosts.toString()).start().waitFor()).isZero();

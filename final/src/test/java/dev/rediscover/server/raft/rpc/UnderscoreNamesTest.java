@@ -26,11 +26,11 @@ class UnderscoreNamesTest {
   void membersElectALeader_evenIfANameResolvesLate() throws IOException {
     Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 redis_1\n");
     try (ServerProcess first = start(firstPort, hosts);
-        Wire toFirst = first.connect(first.port())) {
+        Wire toFirst = first.connect()) {
       Poll.until("an open log", () -> toFirst.ask("RAFT", "NODES").contains("redis_2"));
       Files.writeString(hosts, "127.0.0.1 redis_1 redis_2\n");
       try (ServerProcess second = start(secondPort, hosts);
-          Wire toSecond = second.connect(second.port())) {
+          Wire toSecond = second.connect()) {
         Poll.until("a committed write", () -> accepts(toFirst) || accepts(toSecond));
         Poll.until("a known leader", () -> toSecond.ask("RAFT", "LEADER").contains("redis_"));
         assertThat(toSecond.ask("RAFT", "NODES")).contains("redis_1:" + firstPort);
