@@ -4,14 +4,12 @@ import static org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendRe
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.fixture.Poll;
-import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.RaftHosts;
 import dev.rediscover.server.testing.ScriptedLeader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
@@ -26,8 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// answers, so the follower's own elections end in the pre-vote and leave its term alone.
 @Timeout(120)
 class CommitGuardTest {
-  private final List<Member> members =
-      Stream.generate(() -> new Member("127.0.0.1", FreePorts.next())).limit(2).toList();
+  private final List<Member> members = RaftHosts.freeMembers(2);
   private final Member follower = members.getFirst();
   @AutoClose private final ScriptedLeader leader = new ScriptedLeader(members.getLast(), follower);
 

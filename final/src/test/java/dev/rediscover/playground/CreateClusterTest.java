@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.lessons.fixture.Wire;
-import dev.rediscover.server.testing.RaftHosts;
+import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.web.NodeClient.Credentials;
 import java.io.IOException;
@@ -29,7 +29,7 @@ class CreateClusterTest {
   private void start(int count) throws IOException {
     for (int i = 0; i < count; i++) {
       String dir = Files.createDirectory(folder.resolve("node" + i)).toString();
-      String port = String.valueOf(RaftHosts.freePort());
+      String port = String.valueOf(FreePorts.next());
       nodes.add(
           RunningServer.startedNow(
               "cluster-enabled", "yes", "cluster-node-timeout", "2000", "dir", dir, "port", port));

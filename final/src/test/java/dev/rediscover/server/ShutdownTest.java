@@ -76,8 +76,7 @@ final class ShutdownTest {
             throw new OutOfMemoryError("injected");
           };
       server.runOnEngine(() -> server.node().engine.memory().countMigrations(failing));
-      server.await("the server stops", () -> server.death() != null);
-      assertThat(server.death()).startsWith("Out of memory");
+      assertThat(server.awaitDeath()).startsWith("Out of memory");
     }
     assertRecovers(serverOn(folder, "appendonly", "yes"), Map.of("a", "1"));
   }

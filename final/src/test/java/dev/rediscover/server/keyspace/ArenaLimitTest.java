@@ -235,8 +235,7 @@ final class ArenaLimitTest {
       try (RunningServer replica = start(0, 2, "dbfilename", "replica.rdb", "key-load-delay", "1");
           Wire toReplica = replica.connect()) {
         toReplica.ask("REPLICAOF", "127.0.0.1", "" + primary.port());
-        replica.await("the replica stops", () -> replica.death() != null);
-        assertThat(replica.death()).startsWith("Internal error in the middle of a write");
+        assertThat(replica.awaitDeath()).startsWith("Internal error in the middle of a write");
       }
       try (RunningServer larger = start(UNLIMITED, UNLIMITED, "dbfilename", "replica.rdb");
           Wire toLarger = larger.connect()) {

@@ -36,8 +36,7 @@ class PluginRaftTest {
 
       assertThat(group.ask(follower, "NOTES.BREAK", "add", "exception")).isEqualTo(OK);
       assertThat(group.ask(leader, "NOTES.ADD", "k", "b")).isEqualTo(OK);
-      Poll.until("the follower stops", () -> group.server(follower).death() != null);
-      assertThat(group.server(follower).death()).contains("NOTES.ADD failed on this member");
+      assertThat(group.server(follower).awaitDeath()).contains("NOTES.ADD failed on this member");
 
       group.stop(follower);
       group.start(follower);
@@ -47,12 +46,7 @@ class PluginRaftTest {
 
   @Test
   void logAndSnapshotNeedThePlugin() throws IOException {
-    int port = RaftGroup.freePort();
-    String[] member = {
-      "port", "" + port,
-      "raft-members", "127.0.0.1:" + port,
-      "raft-election-timeout", RaftGroup.MAX_TIMEOUT
-    };
+    String[] member = RaftGroup.soleMember(RaftGroup.freePort());
     try (var node = PluginNode.withFixtures(folder, member)) {
       node.await("NOTES.ADD k a", OK);
     }
@@ -71,8 +65,7 @@ class PluginRaftTest {
 
   private void assertStops(String[] settings, String reason) throws IOException {
     try (var node = new PluginNode(folder, settings)) {
-      Poll.until("the member stops", () -> node.server.death() != null);
-      assertThat(node.server.death()).contains(reason);
+      assertThat(node.server.awaitDeath()).contains(reason);
     }
   }
 }

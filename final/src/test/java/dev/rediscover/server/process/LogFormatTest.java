@@ -10,7 +10,7 @@ import com.google.gson.Strictness;
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.lessons.io.Unchecked;
-import dev.rediscover.server.testing.RaftHosts;
+import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.ServerBuild;
 import dev.rediscover.server.testing.ServerProcess;
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ class LogFormatTest {
 
   @Test
   void everyLineOfBothStreamsIsAnObject() throws Exception {
-    String port = String.valueOf(RaftHosts.freePort());
+    String port = String.valueOf(FreePorts.next());
     Path output = folder.resolve("output");
     List<String> command =
         ServerBuild.cached().with("--sun-misc-unsafe-memory-access=allow").command(NoisyMain.class);
@@ -92,7 +92,7 @@ class LogFormatTest {
   @Test
   void configSetChangesTheFormatOfTheLogFile() {
     Path log = folder.resolve("log");
-    int port = RaftHosts.freePort();
+    int port = FreePorts.next();
     try (var _ =
         ServerProcess.start(
             "--port", String.valueOf(port), "--dir", folder.toString(), "--logfile", "log")) {

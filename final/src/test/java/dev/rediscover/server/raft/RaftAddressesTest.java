@@ -11,6 +11,7 @@ import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.server.raft.shards.ShardFolders;
 import dev.rediscover.server.raft.shards.ShardSettings;
 import dev.rediscover.server.testing.CapturedLog;
+import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.RaftHosts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -116,14 +117,14 @@ class RaftAddressesTest {
         var taken =
             new ServerSocket(group.member(0).raftPort(), 1, InetAddress.getLoopbackAddress())) {
       group.start(0);
-      Poll.until("it stops", () -> group.server(0).death() != null);
-      assertThat(group.server(0).death()).contains("Raft port 127.0.0.1:" + taken.getLocalPort());
+      assertThat(group.server(0).awaitDeath())
+          .contains("Raft port 127.0.0.1:" + taken.getLocalPort());
     }
   }
 
   @Test
   void threeHostsShareOnePort() throws IOException {
-    int port = RaftHosts.freePort();
+    int port = FreePorts.next();
     assumeTrue(canBind("127.0.0.2"), "this system has only one IPv4 loopback address");
     List<Member> members =
         List.of(
@@ -133,9 +134,7 @@ class RaftAddressesTest {
     try (RaftHosts group = new RaftHosts(folder, members)) {
       group.startAll();
       int leader = group.set("k", "v");
-      for (int i = 0; i < members.size(); i++) {
-        group.awaitCaughtUp(i, 1);
-      }
+      group.awaitAllCaughtUp(1);
       assertThat(group.ask(leader, "RAFT", "LEADER")).contains(members.get(leader).address());
     }
   }

@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -71,7 +70,7 @@ class RaftClientsTest {
 
   @AfterEach
   void heal() {
-    group.cut(-1);
+    group.heal();
     wires.forEach(Wire::close);
   }
 
@@ -126,7 +125,7 @@ class RaftClientsTest {
     listeners.put("monitor", listen(leader, 0, "MONITOR"));
     Wire otherGroup = listen(leader, 1, "SUBSCRIBE news");
 
-    group.cut(leader);
+    group.isolate(leader);
     writer.send(
         ("PUBLISH news plain\r\nMULTI\r\nPUBLISH news queued\r\nEXEC\r\n")
             + "EVAL \"redis.call('PUBLISH', 'news', 'scripted')\" 0\r\n"
@@ -140,7 +139,7 @@ class RaftClientsTest {
     listeners.forEach((name, wire) -> assertThat(wire.isSilent()).as(name).isTrue());
     assertThat(writer.isSilent()).isTrue();
 
-    group.cut(-1);
+    group.heal();
     listeners.values().forEach(wire -> assertThat(wire.readUntil(key)).endsWith(key));
     assertThat(otherGroup.readUntil(key)).containsSubsequence("plain", "queued", "scripted");
   }
@@ -191,10 +190,7 @@ class RaftClientsTest {
   }
 
   private static int leaderOfFirstGroup() {
-    return IntStream.range(0, 3)
-        .filter(member -> group.ask(member, "INFO", "raft").contains("raft_role:leader"))
-        .findFirst()
-        .orElseThrow();
+    return group.awaitInfo("raft_role:leader");
   }
 
   private static String keyOfFirstGroup() {

@@ -63,6 +63,12 @@ class RaftCloseTest {
     }
   }
 
+  private static AgreedLogs open(Member self, Path folder, List<AgreedLogs.Customizer> customizers)
+      throws IOException {
+    Idle idle = new Idle();
+    return AgreedLogs.open(self, folder, LogSettings.DEFAULT, new Cuts(), _ -> idle, customizers);
+  }
+
   /// Whether a thread of this member is blocked inside a method of the log.
   private static boolean isWaitingIn(Member member, String method) {
     return Thread.getAllStackTraces().entrySet().stream()
@@ -90,10 +96,8 @@ class RaftCloseTest {
   @Test
   void failedOpening_leavesNoThreadThatRetainsTheLog(@TempDir Path folder) throws IOException {
     Member self = new Member("127.0.0.1", RaftGroup.freePort());
-    Idle idle = new Idle();
     Path current;
-    try (AgreedLogs logs =
-        AgreedLogs.open(self, folder, LogSettings.DEFAULT, new Cuts(), _ -> idle, List.of())) {
+    try (AgreedLogs logs = open(self, folder, List.of())) {
       current =
           logs.join(0, List.of())
               .division()
@@ -104,8 +108,7 @@ class RaftCloseTest {
     }
     Files.writeString(current.resolve("log_0-1"), "not a log segment");
 
-    assertThatThrownBy(() ->
-            AgreedLogs.open(self, folder, LogSettings.DEFAULT, new Cuts(), _ -> idle, List.of()))
+    assertThatThrownBy(() -> open(self, folder, List.of()))
         .hasMessageContaining("Failed to initRaftLog");
     Poll.soon("the eviction thread ends", () -> !hasEvictionThread(self));
   }
@@ -120,16 +123,9 @@ class RaftCloseTest {
   void close_whileTheCacheEvictionWantsTheLock_returns(boolean byRatis, @TempDir Path folder)
       throws Exception {
     Member self = new Member("127.0.0.1", RaftGroup.freePort());
-    Idle idle = new Idle();
     var stop = new EvictionStop();
     AgreedLogs logs =
-        AgreedLogs.open(
-            self,
-            folder,
-            LogSettings.DEFAULT,
-            new Cuts(),
-            _ -> idle,
-            byRatis ? List.of(ALWAYS_EVICTS, stop) : List.of(ALWAYS_EVICTS));
+        open(self, folder, byRatis ? List.of(ALWAYS_EVICTS, stop) : List.of(ALWAYS_EVICTS));
     var division = logs.join(0, List.of()).division();
     var log = (SegmentedRaftLog) division.getRaftLog();
     stop.protect(log);

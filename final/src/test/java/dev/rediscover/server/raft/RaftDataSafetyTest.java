@@ -45,7 +45,7 @@ class RaftDataSafetyTest {
   @BeforeEach
   @Timeout(120)
   void flush() {
-    group.cut(-1);
+    group.heal();
     Poll.until("FLUSHALL", () -> group.ask(group.leader(), "FLUSHALL").equals(OK));
   }
 
@@ -81,7 +81,7 @@ class RaftDataSafetyTest {
   }
 
   private static long raftBytes(int member) {
-    try (Stream<Path> files = Files.walk(folder.resolve(group.port(member) + "/raft"))) {
+    try (Stream<Path> files = Files.walk(group.raftFolder(member))) {
       return files.mapToLong(file -> file.toFile().length()).sum();
     } catch (IOException | UncheckedIOException _) {
       return Long.MAX_VALUE;
@@ -90,7 +90,7 @@ class RaftDataSafetyTest {
 
   /// Restarts an idle member from the files it had while it ran, as after `kill -9`.
   private static void crashAndRestart(int member) throws IOException {
-    Path raft = folder.resolve(group.port(member) + "/raft");
+    Path raft = group.raftFolder(member);
     Path image = folder.resolve("image");
     try (Stream<Path> files = Files.walk(raft)) {
       for (Path file : files.filter(each -> !each.toString().endsWith("lock")).toList()) {
@@ -108,10 +108,10 @@ class RaftDataSafetyTest {
       throws IOException {
     write("first", 5);
     int old = group.leader();
-    group.cut(old);
+    group.isolate(old);
     assertThat(group.ask(old, "SET", "unacknowledged", "1")).isNotEqualTo(OK);
     write("second", 100);
-    group.cut(-1);
+    group.heal();
     makeLeader(old);
     write("third", 40);
     crashAndRestart(old);
@@ -178,12 +178,9 @@ class RaftDataSafetyTest {
       Poll.until("BLPOP blocks", () -> group.ask(first, "INFO").contains("blocked_clients:1"));
       group.server(first).terminate();
       assertThat(blocked.reply()).startsWith("-MOVED").doesNotContain(group.address(first));
-      Poll.until(
+      group.awaitMember(
           "another member leads",
-          () ->
-              Stream.of(1, 2)
-                  .map(i -> group.ask((first + i) % 3, "INFO", "raft"))
-                  .anyMatch(info -> info.contains("raft_role:leader")));
+          i -> i != first && group.ask(i, "INFO", "raft").contains("raft_role:leader"));
     } finally {
       group.stop(first);
       group.start(first);
@@ -277,7 +274,7 @@ class RaftDataSafetyTest {
     Poll.until("a write", () -> group.ask(group.leader(), "SET", "small", "x").equals(OK));
     group.awaitOld(automatic, ":" + (1 << 20) + "\r\n", "STRLEN", "large");
     Poll.until("the byte limit frees the log", () -> raftBytes(automatic) < (24L << 20));
-    assertThat(folder.resolve(group.port(manual) + "/dump.rdb")).doesNotExist();
+    assertThat(group.dir(manual).resolve("dump.rdb")).doesNotExist();
   }
 
   /// The log continues after the snapshot's index, so later writes in it would be applied twice.
@@ -295,7 +292,7 @@ class RaftDataSafetyTest {
     group.ask(member, "CONFIG", "SET", "rdb-key-save-delay", "0");
     Poll.until("SAVE", () -> group.ask(member, "SAVE").equals(OK));
     group.server(member).awaitIdle();
-    Files.delete(folder.resolve(group.port(member) + "/dump.rdb"));
+    Files.delete(group.dir(member).resolve("dump.rdb"));
     group.stop(member);
     group.start(member);
     assertThat(check()).contains("\r\nok\r\n");

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.server.raft.rpc.LoopbackRule;
 import dev.rediscover.server.testing.CapturedLog;
+import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.NetworkNamespace;
 import dev.rediscover.server.testing.RaftHosts;
 import dev.rediscover.server.testing.ServerBuild;
@@ -78,7 +79,7 @@ final class RaftExposureTest {
   private static RaftHosts group(String... hosts) throws IOException {
     return new RaftHosts(
         Files.createTempDirectory(Path.of("").toAbsolutePath(), "group"),
-        Stream.of(hosts).map(host -> new Member(host, RaftHosts.freePort())).toList());
+        Stream.of(hosts).map(host -> new Member(host, FreePorts.next())).toList());
   }
 
   private static void refusesToStart() throws IOException {
@@ -138,9 +139,7 @@ final class RaftExposureTest {
       for (String[] round : List.of(optional, required)) {
         for (int member = 0; member < 3; member++) {
           group.set("before" + keys++, "v");
-          for (int each = 0; each < 3; each++) {
-            group.awaitCaughtUp(each, keys);
-          }
+          group.awaitAllCaughtUp(keys);
           group.stop(member);
           group.set("during" + keys++, "v");
           group.start(member, round);

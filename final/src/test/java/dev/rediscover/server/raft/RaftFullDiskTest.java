@@ -78,7 +78,7 @@ class RaftFullDiskTest {
     start(3, "raft-forward", "yes");
     hosts.set("key", "first");
     for (String role : List.of("leader", "follower")) {
-      int member = memberWithRole(role);
+      int member = hosts.awaitInfo("raft_role:" + role);
       fill(member);
       for (String command :
           List.of("GET key", "SET key v", "DBSIZE", "PUBLISH a b", "SUBSCRIBE a", "RAFT LEADER")) {
@@ -93,17 +93,6 @@ class RaftFullDiskTest {
       assertThat(hosts.ask(member, "INFO", "persistence")).doesNotContain("loading_error");
     }
     assertRestartsWith(3, "follower");
-  }
-
-  private int memberWithRole(String role) {
-    int[] member = {0};
-    Poll.until(
-        "a " + role,
-        () -> {
-          member[0] = (member[0] + 1) % 3;
-          return hosts.ask(member[0], "INFO", "raft").contains("raft_role:" + role);
-        });
-    return member[0];
   }
 
   @Test

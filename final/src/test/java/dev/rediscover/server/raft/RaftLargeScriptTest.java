@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.Wire;
+import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.RaftGroup;
 import dev.rediscover.server.testing.ServerProcess;
 import java.nio.file.Path;
@@ -29,18 +30,9 @@ final class RaftLargeScriptTest {
   @TempDir private Path folder;
 
   private ServerProcess start() {
+    String[] settings = RaftGroup.soleMember(port, "dir", "" + folder, "raft-bytes-kept", "1gb");
     return ServerProcess.startBy(
-        List.of("env", "_JAVA_OPTIONS=-Xmx80m -Xmn4m"),
-        "--port",
-        "" + port,
-        "--dir",
-        folder.toString(),
-        "--raft-members",
-        "127.0.0.1:" + port,
-        "--raft-election-timeout",
-        RaftGroup.MAX_TIMEOUT,
-        "--raft-bytes-kept",
-        "1gb");
+        List.of("env", "_JAVA_OPTIONS=-Xmx80m -Xmn4m"), ClusterFolder.flags(List.of(settings)));
   }
 
   private static void awaitLeader(Wire wire) {

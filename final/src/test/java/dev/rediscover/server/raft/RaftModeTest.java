@@ -76,7 +76,7 @@ class RaftModeTest {
   void leaderThatIsCutOff_acknowledgesNothing_andForgetsWhatItWrote() {
     int old = group.leader();
     assertThat(group.ask(old, "SET", "grape", "before")).isEqualTo(OK);
-    group.cut(old);
+    group.isolate(old);
     // Who waits is cut off as soon as the server learns that it doesn't lead any more.
     try (Wire wire = Wire.to(group.port(old))) {
       assertThat(wire.sendCommand("SET", "grape", "lost").readToEnd()).isEmpty();
@@ -87,7 +87,7 @@ class RaftModeTest {
     assertThat(next).isNotEqualTo(old);
     assertThat(group.ask(next, "GET", "grape")).isEqualTo("$6\r\nbefore\r\n");
     assertThat(group.ask(next, "SET", "grape", "after")).isEqualTo(OK);
-    group.cut(-1);
+    group.heal();
     group.awaitOld(old, "$5\r\nafter\r\n", "GET", "grape");
   }
 
@@ -104,7 +104,7 @@ class RaftModeTest {
       server.addCommand(
           "DEPOSE",
           (_, reply) -> {
-            group.cut(old);
+            group.isolate(old);
             Poll.until("Ratis steps down", () -> !server.node().isRaftLeader());
             reply.ok();
           });
@@ -119,9 +119,9 @@ class RaftModeTest {
     int follower = group.follower();
     group.write("grape");
     group.awaitOld(follower, "$1\r\n1\r\n", "GET", "grape");
-    group.cut(follower);
+    group.isolate(follower);
     Poll.until("it is too old", () -> group.askOld(follower, "GET", "grape").startsWith("-"));
-    group.cut(-1);
+    group.heal();
     group.awaitOld(follower, "$1\r\n1\r\n", "GET", "grape");
   }
 

@@ -35,7 +35,7 @@ class RaftPartitionedFollowerTest {
 
   @BeforeEach
   void chooseAFollower() {
-    group.cut(-1);
+    group.heal();
     group.write("old");
     follower = group.follower();
     configure("raft-follower-reads", "stale");
@@ -55,7 +55,7 @@ class RaftPartitionedFollowerTest {
 
   @Test
   void staleData_areServedOnlyAfterReadOnly_andWithinTheBound() {
-    group.cut(follower);
+    group.isolate(follower);
     group.write("new");
     Poll.until(
         "the follower has no leader",
@@ -69,7 +69,7 @@ class RaftPartitionedFollowerTest {
     Poll.until(
         "the data are too old",
         () -> group.askOld(follower, "GET", "old").startsWith("-CLUSTERDOWN"));
-    group.cut(-1);
+    group.heal();
     group.awaitOld(follower, ":2\r\n", "EXISTS", "old", "new");
   }
 
@@ -81,7 +81,7 @@ class RaftPartitionedFollowerTest {
     }
     configure("raft-stale-reads", "500");
     Poll.until("the data are too old", () -> !isWithinBound());
-    group.cut(-1);
+    group.heal();
     Poll.until("the data are recent again", this::isWithinBound);
   }
 
@@ -95,9 +95,7 @@ class RaftPartitionedFollowerTest {
 
   @Test
   void restartedMember_servesNothing_untilALeaderHasAnsweredIt() throws IOException {
-    for (int i = 0; i < 3; i++) {
-      group.stop(i);
-    }
+    group.stopAll();
     group.start(follower);
     try {
       Poll.until(

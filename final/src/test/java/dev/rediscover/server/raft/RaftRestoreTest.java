@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,7 +52,7 @@ class RaftRestoreTest {
     try (RaftGroup group =
         new RaftGroup(folder, 2, "raft-election-timeout", RaftGroup.STABLE_TIMEOUT)) {
       int leader = group.leader();
-      Path dir = folder.resolve("" + group.port(leader));
+      Path dir = group.dir(leader);
       Files.write(dir.resolve("backup.rdb"), rdb);
       Files.write(dir.resolve("torn.rdb"), Arrays.copyOf(rdb, rdb.length - 3));
       String before = group.ask(leader, "DEBUG", "DIGEST");
@@ -90,12 +89,6 @@ class RaftRestoreTest {
     Unchecked.run(() -> Files.write(file, new byte[0]));
   }
 
-  private static int awaitLeader(RaftGroup group) {
-    IntPredicate leads = i -> group.ask(i, "INFO", "raft").contains("raft_leads:1");
-    Poll.until("a leader", () -> leads.test(0) || leads.test(1));
-    return leads.test(0) ? 0 : 1;
-  }
-
   private static void assertBothAreLoading(RaftGroup group) {
     for (int i = 0; i < 2; i++) {
       RunningServer member = group.server(i);
@@ -117,8 +110,9 @@ class RaftRestoreTest {
             RaftGroup.STABLE_TIMEOUT,
             "raft-bytes-kept",
             "1kb")) {
-      RunningServer first = group.server(group.leader());
-      Path file = Files.copy(folder.resolve("dump.rdb"), folder.resolve(first.port() + "/a.rdb"));
+      int firstLeader = group.leader();
+RunningServer first = group.server(firstLeader);
+      Path file = Files.copy(folder.resolve("dump.rdb"), group.dir(firstLeader).resolve("a.rdb"));
       try (Wire queued = first.connect();
           Wire operator = first.connect()) {
         queued.ask("MULTI");
@@ -130,14 +124,12 @@ class RaftRestoreTest {
       }
 
       // A snapshot is overdue, and one of the partial data would end the LOADING state.
-      group.stop(0);
-      group.stop(1);
-      group.start(0);
-      group.start(1);
-      int leader = awaitLeader(group);
+      group.stopAll();
+group.startAll();
+      int leader = group.awaitInfo("raft_leads:1");
       assertBothAreLoading(group);
 
-      Files.copy(folder.resolve("dump.rdb"), folder.resolve(group.port(leader) + "/b.rdb"));
+      Files.copy(folder.resolve("dump.rdb"), group.dir(leader).resolve("b.rdb"));
       assertThat(group.ask(leader, "RAFT", "RESTORE", "b.rdb", "REPLACE")).isEqualTo(":12005\r\n");
       group.awaitOld(leader, ":12001\r\n", "DBSIZE");
       group.awaitOld(1 - leader, ":12001\r\n", "DBSIZE");
@@ -148,19 +140,8 @@ class RaftRestoreTest {
   void rdbFileOfAStandaloneServer_survivesRaftMode_andSeedsTheGroup() throws IOException {
     String digest = saveStandalone(folder);
     byte[] rdb = Files.readAllBytes(folder.resolve("dump.rdb"));
-    int port = RaftGroup.freePort();
-    try (RunningServer member =
-            RunningServer.startedNow(
-                "dir",
-                folder.toString(),
-                "port",
-                "" + port,
-                "save",
-                "1 1",
-                "raft-election-timeout",
-                RaftGroup.MAX_TIMEOUT,
-                "raft-members",
-                "127.0.0.1:" + port);
+    String[] settings = RaftGroup.soleMember(RaftGroup.freePort(), "dir", folder.toString(), "save", "1 1");
+try (RunningServer member = RunningServer.startedNow(settings);
         Wire wire = member.connect()) {
       Poll.until("it leads", () -> wire.ask("INFO", "raft").contains("raft_role:leader"));
       assertThat(wire.ask("GET", "expiring")).startsWith("-LOADING").contains("dump.rdb");
@@ -181,7 +162,7 @@ class RaftRestoreTest {
   void aofOfAStandaloneServer_keepsANewMemberLoading_butAnEmptyRdbFileDoesNot(String appendonly)
       throws IOException {
     try (RaftHosts group = RaftHosts.onLoopback(folder, 1)) {
-      Path dir = Files.createDirectories(group.raftFolder(0).getParent());
+      Path dir = Files.createDirectories(group.dir(0));
       try (var server = RunningServer.startedNow("dir", dir.toString(), "appendonly", "yes");
           Wire wire = server.connect()) {
         assertThat(wire.ask("SAVE")).isEqualTo("+OK\r\n");

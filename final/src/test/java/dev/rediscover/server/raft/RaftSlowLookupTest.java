@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.lessons.io.Unchecked;
-import dev.rediscover.server.testing.RaftHosts;
+import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.ServerBuild;
 import dev.rediscover.server.testing.ServerProcess;
 import java.io.File;
@@ -76,7 +76,7 @@ class RaftSlowLookupTest {
         BlockedResolver.class.getName());
     Path release = folder.resolve("release");
     Path log = Files.createFile(folder.resolve("log"));
-    int port = RaftHosts.freePort();
+    int port = FreePorts.next();
     String classPath =
         folder.resolve("classes") + File.pathSeparator + ServerBuild.current().classPath();
     List<String> command =

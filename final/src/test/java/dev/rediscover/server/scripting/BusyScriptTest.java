@@ -186,15 +186,13 @@ final class BusyScriptTest {
     its.sendCommand("EVAL", "redis.call('set','k',1) while true do end", "0");
     awaitBusy(other);
     other.sendCommand("SHUTDOWN", "NOSAVE");
-    Poll.soon("the server ends", () -> server.death() != null);
-    assertThat(server.death()).isEqualTo("exit");
+    assertThat(server.awaitDeath()).isEqualTo("exit");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"always", "everysec"})
   void shutdownWithoutSaving_restartsWithoutTheScriptsWrites(String fsync, @TempDir Path dir) {
-    try (var process =
-            ServerProcess.startIn(dir, "--appendonly=yes", "--appendfsync=" + fsync);
+    try (var process = ServerProcess.startIn(dir, "--appendonly=yes", "--appendfsync=" + fsync);
         Wire its = process.connect();
         Wire other = process.connect()) {
       its.ask("CONFIG", "SET", "busy-reply-threshold", "1");
@@ -214,11 +212,7 @@ final class BusyScriptTest {
         dir.resolve("appendonly.aof"),
         "*3\r\n$4\r\nEVAL\r\n$17\r\nwhile true do end\r\n$1\r\n0\r\n");
     try (var loading =
-            ServerProcess.startIn(dir,
-                "--appendonly",
-                "yes",
-                "--busy-reply-threshold",
-                "1");
+            ServerProcess.startIn(dir, "--appendonly", "yes", "--busy-reply-threshold", "1");
         Wire client = Wire.to(loading.earlyPort())) {
       // TIME is allowed during loading, so only the script can refuse it.
       Poll.until("the script becomes busy", () -> client.ask("TIME").equals(BUSY));

@@ -11,6 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.ratis.util.FileUtils;
@@ -18,63 +21,74 @@ import org.apache.ratis.util.FileUtils;
 /// A Raft group in this JVM whose members are started one by one, each with its own settings.
 ///
 /// Thread: the test's.
-public final class RaftHosts implements AutoCloseable {
+public class RaftHosts implements AutoCloseable {
   /// The names of snapshot files.
   public static final String SNAPSHOT = "snapshot\\.\\d+_\\d+";
 
   private final Path folder;
   private final List<Member> members;
-  private final RunningServer[] servers;
+  private final Map<Integer, RunningServer> running = new ConcurrentHashMap<>();
 
   public RaftHosts(Path folder, List<Member> members) {
     this.folder = folder;
-    this.members = members;
-    this.servers = new RunningServer[members.size()];
+    this.members = new ArrayList<>(members);
   }
 
   /// Members on 127.0.0.1, none of them started.
   public static RaftHosts onLoopback(Path folder, int count) {
-    return new RaftHosts(
-        folder, Stream.generate(() -> new Member("127.0.0.1", freePort())).limit(count).toList());
+    return new RaftHosts(folder, freeMembers(count));
   }
 
-  /// A free client port whose Raft port is free too.
-  public static int freePort() {
-    return FreePorts.next();
+  /// Addresses on 127.0.0.1 whose client ports and Raft ports are free.
+  public static List<Member> freeMembers(int count) {
+    return Stream.generate(() -> new Member("127.0.0.1", FreePorts.next())).limit(count).toList();
+  }
+
+  /// Adds a member that is not started yet.
+  final void add(Member member) {
+    members.add(member);
+  }
+
+  public final int size() {
+    return members.size();
   }
 
   public Member member(int i) {
     return members.get(i);
   }
 
+  /// A running member, or null.
   public RunningServer server(int i) {
-    return servers[i];
+    return running.get(i);
+  }
+
+  public Path dir(int i) {
+    return folder.resolve("member" + i);
   }
 
   public Path raftFolder(int i) {
-    return folder.resolve("member" + i).resolve("raft");
+    return dir(i).resolve("raft");
   }
 
   /// Starts a member; `settings` are names and values by turns.
   public void start(int i, String... settings) throws IOException {
-    Path dir = Files.createDirectories(raftFolder(i).getParent());
+    Path dir = Files.createDirectories(dir(i));
     String all = String.join(" ", members.stream().map(Member::address).toList());
     List<String> words = new ArrayList<>(List.of("dir", dir.toString(), "raft-members", all));
     words.addAll(List.of("bind", member(i).host(), "port", "" + member(i).port()));
     words.addAll(List.of(settings));
-    servers[i] = RunningServer.startedNow(words.toArray(String[]::new));
+    running.put(i, RunningServer.startedNow(words.toArray(String[]::new)));
   }
 
   public void startAll(String... settings) throws IOException {
-    for (int i = 0; i < servers.length; i++) {
+    for (int i = 0; i < size(); i++) {
       start(i, settings);
     }
   }
 
   public void stop(int i) {
-    if (servers[i] != null) {
-      servers[i].close();
-      servers[i] = null;
+    if (running.containsKey(i)) {
+      running.remove(i).close();
     }
   }
 
@@ -85,18 +99,18 @@ public final class RaftHosts implements AutoCloseable {
 
   /// Partitions one member from the others.
   public void isolate(int isolated) {
-    for (int i = 0; i < servers.length; i++) {
-      servers[i].cut(i == isolated ? members : List.of(member(isolated)));
-    }
+    List<Member> others = new ArrayList<>(members);
+    List<Member> one = List.of(others.remove(/* index */ isolated));
+    running.forEach((i, server) -> server.cut(i == isolated ? others : one));
   }
 
   public void heal() {
-    Stream.of(servers).forEach(server -> server.cut(List.of()));
+    running.values().forEach(server -> server.cut(List.of()));
   }
 
   /// The reply, or "" if the member is down or closes the connection.
   public String ask(int i, String... words) {
-    if (servers[i] == null) {
+    if (server(i) == null) {
       return "";
     }
     try (Wire wire = Wire.to(member(i).address())) {
@@ -110,20 +124,39 @@ public final class RaftHosts implements AutoCloseable {
   ///
   /// @return that member
   public int set(String key, String value) {
-    int[] leader = {0};
-    Poll.until(
+    return awaitMember(
         "a leader acknowledges SET " + key,
-        () -> {
-          leader[0] = (leader[0] + 1) % servers.length;
-          assertThat(servers[leader[0]] == null ? null : servers[leader[0]].death()).isNull();
-          return ask(leader[0], "SET", key, value).equals("+OK\r\n");
+        i -> {
+          assertThat(server(i).death()).isNull();
+          return ask(i, "SET", key, value).equals("+OK\r\n");
         });
-    return leader[0];
+  }
+
+  /// Waits until a running member passes a test, and returns that member.
+  public int awaitMember(String what, IntPredicate test) {
+    int[] found = {-1};
+    Poll.until(
+        what,
+        () -> {
+          found[0] =
+              IntStream.range(0, size())
+                  .filter(running::containsKey)
+                  .filter(test)
+                  .findFirst()
+                  .orElse(-1);
+          return found[0] >= 0;
+        });
+    return found[0];
+  }
+
+  /// Waits until a member has this text in INFO raft, and returns that member.
+  public int awaitInfo(String text) {
+    return awaitMember("a member reports " + text, i -> ask(i, "INFO", "raft").contains(text));
   }
 
   /// The number of keys in a member's own engine, whatever its role.
   public int localKeys(int i) {
-    return servers[i].onEngine(() -> servers[i].node().engine.databases().get(0).size());
+    return server(i).onEngine(() -> server(i).node().engine.databases().get(0).size());
   }
 
   /// Waits until a member holds so many keys and may vote freely.
@@ -131,6 +164,10 @@ public final class RaftHosts implements AutoCloseable {
     Poll.until(
         "member " + i + " has caught up",
         () -> localKeys(i) == keys && !Files.exists(raftFolder(i).resolve("catching-up")));
+  }
+
+  public void awaitAllCaughtUp(int keys) {
+    IntStream.range(0, size()).forEach(i -> awaitCaughtUp(i, keys));
   }
 
   /// The files in a member's Raft folder whose names match a pattern, sorted.
@@ -156,7 +193,7 @@ public final class RaftHosts implements AutoCloseable {
   }
 
   public void stopAll() {
-    IntStream.range(0, servers.length).forEach(this::stop);
+    IntStream.range(0, size()).forEach(this::stop);
   }
 
   @Override

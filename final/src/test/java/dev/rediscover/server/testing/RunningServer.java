@@ -288,6 +288,12 @@ server = Unchecked.get(() -> ServerInternals.start(config, environment));
     await("the server exits", () -> "exit".equals(death()));
   }
 
+/// Waits until the process would have ended, and returns [#death()].
+public String awaitDeath() {
+Poll.until("the server stops", () -> death() != null);
+return death();
+}
+
   public void awaitClients(int count) {
     await(count + " clients are connected", () -> node().clients.size() == count);
   }

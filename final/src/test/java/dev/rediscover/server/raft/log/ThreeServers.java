@@ -4,6 +4,7 @@ import dev.rediscover.consensus.Cuts;
 import dev.rediscover.consensus.Member;
 import dev.rediscover.consensus.RedisEngine;
 import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.server.testing.RaftHosts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -75,7 +76,7 @@ final class ThreeServers implements AutoCloseable {
   ThreeServers(Path folder, LogSettings settings) throws IOException {
     this.folder = folder;
     this.settings = settings;
-    members = MemberPorts.free(servers.length);
+    members = RaftHosts.freeMembers(servers.length);
     members.forEach(_ -> texts.add(new ConcurrentHashMap<>()));
   }
 

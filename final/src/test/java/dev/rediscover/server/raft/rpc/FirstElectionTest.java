@@ -10,7 +10,7 @@ import dev.rediscover.server.raft.log.AgreedLogs;
 import dev.rediscover.server.raft.log.LogSettings;
 import dev.rediscover.server.raft.rpc.FirstElection.Answer;
 import dev.rediscover.server.raft.storage.RaftFolder;
-import dev.rediscover.server.testing.FreePorts;
+import dev.rediscover.server.testing.RaftHosts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.server.RaftServer.Division;
@@ -43,10 +42,7 @@ class FirstElectionTest {
   private record Node(AgreedLogs logs, RaftTransport transport, Division division) {}
 
   private final List<Member> members =
-      Stream.generate(() -> new Member("127.0.0.1", FreePorts.next()))
-          .limit(3)
-          .sorted(Comparator.comparing(Member::address))
-          .toList();
+      RaftHosts.freeMembers(3).stream().sorted(Comparator.comparing(Member::address)).toList();
   private final Map<Integer, Node> nodes = new HashMap<>();
   private final AtomicLong nanos = new AtomicLong();
   private final VoteGuard ownVote = new VoteGuard(500, nanos::get);

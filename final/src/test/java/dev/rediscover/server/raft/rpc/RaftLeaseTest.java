@@ -19,11 +19,9 @@ class RaftLeaseTest {
   @TempDir private Path folder;
 
   private static void overwriteWithout(RaftHosts group, int oldLeader) {
-    Poll.until(
+    group.awaitMember(
         "a new leader overwrites the key",
-        () ->
-            group.ask((oldLeader + 1) % 3, "SET", "k", "new").equals("+OK\r\n")
-                || group.ask((oldLeader + 2) % 3, "SET", "k", "new").equals("+OK\r\n"));
+        i -> i != oldLeader && group.ask(i, "SET", "k", "new").equals("+OK\r\n"));
   }
 
   /// The monotonic clock stops while a machine is suspended. A leader that resumes is therefore in
@@ -54,9 +52,7 @@ class RaftLeaseTest {
       group.start(2);
       String target = group.member(0).address();
       group.set("k", "old");
-      for (int i = 0; i < 3; i++) {
-        group.awaitCaughtUp(i, 1);
-      }
+      group.awaitAllCaughtUp(1);
       // Member 0 sends too few heartbeats to stay the leader for long, so this may take several
       // tries.
       Poll.until(

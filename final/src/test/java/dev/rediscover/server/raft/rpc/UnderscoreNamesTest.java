@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.Wire;
-import dev.rediscover.server.testing.RaftHosts;
+import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.ServerBuild;
 import dev.rediscover.server.testing.ServerProcess;
 import java.io.IOException;
@@ -19,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(240)
 class UnderscoreNamesTest {
   @TempDir private Path folder;
-  private final int firstPort = RaftHosts.freePort();
-  private final int secondPort = RaftHosts.freePort();
+  private final int firstPort = FreePorts.next();
+  private final int secondPort = FreePorts.next();
 
   @Test
   void membersElectALeader_evenIfANameResolvesLate() throws IOException {

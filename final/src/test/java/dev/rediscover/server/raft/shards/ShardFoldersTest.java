@@ -38,7 +38,7 @@ class ShardFoldersTest {
       group.set("k", "v");
       assertThat(group.ask(0, "SAVE")).isEqualTo("+OK\r\n");
       group.stop(0);
-      Path dir = group.raftFolder(0).getParent();
+      Path dir = group.dir(0);
 
       assertThatThrownBy(() -> standaloneGet(dir))
           .hasMessageContainingAll("holds the data of a Raft group", "Set raft-members");
@@ -50,13 +50,7 @@ class ShardFoldersTest {
   }
 
   private RunningServer member(int port, int shards, String... more) {
-    String[] settings = {
-      "dir", folder.toString(),
-      "port", "" + port,
-      "raft-members", "127.0.0.1:" + port,
-      "raft-election-timeout", RaftGroup.MAX_TIMEOUT,
-      "raft-shards", "" + shards
-    };
+    String[] settings = RaftGroup.soleMember(port, "dir", "" + folder, "raft-shards", "" + shards);
     return RunningServer.startedNow(ConfiguredServer.concat(settings, more));
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.io.Unchecked;
+import dev.rediscover.server.testing.FileTrees;
 import dev.rediscover.server.testing.RaftGroup;
 import dev.rediscover.server.testing.RaftHosts;
 import java.io.IOException;
@@ -61,9 +62,7 @@ class LostLogTailTest {
   @BeforeEach
   void copyTheFolder() throws IOException {
     folder = temporary.resolve("raft");
-    for (Path file : original.files(0, ".*")) {
-      Files.copy(file, folder.resolve(original.raftFolder(0).relativize(file)));
-    }
+    FileTrees.copy(original.raftFolder(0), folder);
     segment = folder.resolve(original.raftFolder(0).relativize(openSegment()));
     mark = CommitMark.file(segment.getParent().getParent());
   }

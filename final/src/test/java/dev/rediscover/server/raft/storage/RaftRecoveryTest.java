@@ -17,7 +17,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.BeforeAll;
@@ -54,10 +53,7 @@ class RaftRecoveryTest {
 
   private RaftHosts copy() throws IOException {
     var copy = new RaftHosts(folder, List.of(original.member(0)));
-    Files.createDirectories(copy.raftFolder(0).getParent());
-    for (Path file : original.files(0, ".*")) {
-      Files.copy(file, copy.raftFolder(0).resolve(original.raftFolder(0).relativize(file)));
-    }
+    FileTrees.copy(original.raftFolder(0), copy.raftFolder(0));
     return copy;
   }
 
@@ -219,8 +215,7 @@ class RaftRecoveryTest {
       damage.applyTo(group);
       Map<Path, Integer> before = contents(group);
       group.start(0);
-      Poll.until("it stops", () -> group.server(0).death() != null);
-      assertThat(group.server(0).death())
+      assertThat(group.server(0).awaitDeath())
           .contains(damage.message, "move " + group.raftFolder(0).toRealPath() + " away");
       assertThat(contents(group)).isEqualTo(before);
     }
@@ -241,12 +236,11 @@ class RaftRecoveryTest {
       group.start(0);
       group.set("first", "1");
       second.start(0);
-      Poll.until("it stops", () -> second.server(0).death() != null);
-      assertThat(second.server(0).death()).contains("another server is using");
+      assertThat(second.server(0).awaitDeath()).contains("another server is using");
 
       String port = "" + second.member(0).port();
       second.stop(0);
-      String dir = group.raftFolder(0).getParent().toString();
+      String dir = group.dir(0).toString();
       try (var process =
           ServerProcess.start(
               "--port", port, "--dir", dir, "--raft-members", "127.0.0.1:" + port)) {
@@ -305,7 +299,7 @@ class RaftRecoveryTest {
       int leader = group.set("first", "1");
       int torn = (leader + 1) % 3;
       int behind = (leader + 2) % 3;
-      Stream.of(0, 1, 2).forEach(i -> group.awaitCaughtUp(i, 1));
+      group.awaitAllCaughtUp(1);
       group.stop(behind);
       group.set("acknowledged", VALUE);
       group.stopAll();
@@ -319,7 +313,7 @@ class RaftRecoveryTest {
       assertThat(group.ask(behind, "SET", "k", "v")).doesNotStartWith("+OK");
       group.start(leader);
       group.set("last", "1");
-      Stream.of(0, 1, 2).forEach(i -> group.awaitCaughtUp(i, 3));
+      group.awaitAllCaughtUp(3);
     }
   }
 
@@ -331,7 +325,7 @@ class RaftRecoveryTest {
       group.wipe(2);
       group.startAll();
       group.set("new", "1");
-      Stream.of(0, 1, 2).forEach(i -> group.awaitCaughtUp(i, 2));
+      group.awaitAllCaughtUp(2);
     }
   }
 
@@ -341,7 +335,7 @@ class RaftRecoveryTest {
       group.startAll();
       group.set("kept", "1");
       group.set("torn", VALUE);
-      Stream.of(0, 1, 2).forEach(i -> group.awaitCaughtUp(i, 2));
+      group.awaitAllCaughtUp(2);
       group.stopAll();
       if (hasValueInOpenSegment(group, 0) && hasValueInOpenSegment(group, 1)) {
         return group;

@@ -64,8 +64,7 @@ class WrongCommitTest {
     writeWithoutMember0();
 
     group.start(0);
-    Poll.until("member 0 stops", () -> group.server(0).death() != null);
-    assertThat(group.server(0).death()).contains("Move " + groupFolder + " away");
+    assertThat(group.server(0).awaitDeath()).contains("Move " + groupFolder + " away");
 
     group.stop(0);
     Files.move(groupFolder, folder.resolve("moved"));
@@ -86,9 +85,7 @@ class WrongCommitTest {
 
   /// Member 0 gets every write, and forms a majority with one other member.
   private void assertRejoins() {
-    for (int member = 0; member < 3; member++) {
-      group.awaitCaughtUp(member, KEYS);
-    }
+    group.awaitAllCaughtUp(KEYS);
     group.stop(1);
     group.set("last", "1");
     group.awaitCaughtUp(0, KEYS + 1);
