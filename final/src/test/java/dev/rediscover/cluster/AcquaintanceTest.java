@@ -26,11 +26,8 @@ class AcquaintanceTest {
     return new BusMessage.Hello(kind, java.util.List.of(), "");
   }
 
-  /// The disk is slow, and a node that joins would stop everybody if all that is said of it were synced at once.
-  @Test
-  void chain_joinsWithFewWritesToTheDisk() {
-    int size = 20;
-    VirtualCluster cluster = new VirtualCluster(1);
+  /// Adds nodes, each of which meets the next one.
+  private static void addChain(VirtualCluster cluster, int size) {
     for (int i = 0; i < size; i++) {
       int epoch = i + 1;
       cluster.add("").operate(operations -> operations.configEpoch(epoch));
@@ -39,6 +36,14 @@ class AcquaintanceTest {
       int next = i + 1;
       cluster.node(i).operate(operations -> operations.meet("10.0.0." + next, 1, next + 1));
     }
+  }
+
+  /// The disk is slow, and a node that joins would stop everybody if all that is said of it were synced at once.
+  @Test
+  void chain_joinsWithFewWritesToTheDisk() {
+    int size = 20;
+    VirtualCluster cluster = new VirtualCluster(1);
+    addChain(cluster, size);
     cluster.run(5000);
     for (int i = 0; i < size; i++) {
       assertThat(cluster.node(i).membership.map().size())
@@ -66,14 +71,7 @@ class AcquaintanceTest {
     for (int seed = 1; seed <= 3; seed++) {
       VirtualCluster cluster = new VirtualCluster(seed);
       cluster.slow(3000);
-      for (int i = 0; i < size; i++) {
-        int epoch = i + 1;
-        cluster.add("").operate(operations -> operations.configEpoch(epoch));
-      }
-      for (int i = 0; i + 1 < size; i++) {
-        int next = i + 1;
-        cluster.node(i).operate(operations -> operations.meet("10.0.0." + next, 1, next + 1));
-      }
+      addChain(cluster, size);
       cluster.run(40_000);
       for (int i = 0; i < size; i++) {
         assertThat(cluster.node(i).membership.map().size())

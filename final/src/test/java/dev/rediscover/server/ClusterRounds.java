@@ -3,6 +3,8 @@ package dev.rediscover.server;
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.history.Anomaly;
 import dev.rediscover.lessons.fixture.Poll;
+import dev.rediscover.server.testing.ClusterFolder;
+import dev.rediscover.server.testing.NodesConf;
 import dev.rediscover.server.testing.faults.Clients;
 import dev.rediscover.server.testing.faults.ClusterAudit;
 import dev.rediscover.server.testing.faults.ClusterProcesses;
@@ -172,9 +174,7 @@ final class ClusterRounds implements AutoCloseable {
   }
 
   private void askToMove(int from, int to) {
-    String slot = "" + SLOT;
-    cluster.ask(
-        from, "CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", slot, slot, "NODE", ClusterProcesses.id(to));
+    cluster.ask(from, ClusterFolder.migrateSlots(SLOT, SLOT, NodesConf.id(to)));
   }
 
   /// Moves the slot, whatever became of an earlier wish.

@@ -4,7 +4,9 @@ import static dev.rediscover.lessons.fixture.RealRedis.freePort;
 
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.Wire;
+import dev.rediscover.server.testing.NodesConf;
 import dev.rediscover.server.testing.ServerProcess;
+import dev.rediscover.server.testing.faults.ClusterProcesses;
 import dev.rediscover.server.testing.faults.MemberReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +36,7 @@ final class MixedRounds implements AutoCloseable {
   private static final int NODES = 2 * PRIMARIES;
   private static final int SLOTS = 16_384;
   private static final int KEYS_A_ROUND = 30;
-  private static final String NODE_TIMEOUT_MILLIS = "5000";
+  private static final int NODE_TIMEOUT_MILLIS = 5000;
 
   /// What a node thinks of another one.
   ///
@@ -61,7 +63,7 @@ final class MixedRounds implements AutoCloseable {
     }
     for (int node = 0; node < NODES; node++) {
       Path own = Files.createDirectories(folder.resolve("" + node));
-      Files.writeString(own.resolve("nodes.conf"), map(node));
+      Files.writeString(own.resolve("nodes.conf"), NodesConf.of(node, PRIMARIES, ports, busPorts));
       start(node);
     }
     awaitCalm();
@@ -72,48 +74,11 @@ final class MixedRounds implements AutoCloseable {
     return node % 2 == 0;
   }
 
-  private static String id(int node) {
-    return Integer.toHexString(10 + node).repeat(40);
-  }
-
-  /// As if the nodes had met long ago.
-  private String map(int self) {
-    StringBuilder map = new StringBuilder();
-    for (int node = 0; node < NODES; node++) {
-      int primary = node % PRIMARIES;
-      map.append(
-          String.format(Locale.ROOT, "%s 127.0.0.1:%d@%d ", id(node), ports[node], busPorts[node]));
-      map.append(node == self ? "myself," : "");
-      map.append(node == primary ? "master -" : "slave " + id(primary));
-      map.append(" 0 0 ").append(primary + 1).append(" connected");
-      if (node == primary) {
-        int from = SLOTS * node / PRIMARIES;
-        map.append(String.format(Locale.ROOT, " %d-%d", from, SLOTS * (node + 1) / PRIMARIES - 1));
-      }
-      map.append('\n');
-    }
-    return map.append("vars currentEpoch 3 lastVoteEpoch 0\n").toString();
-  }
-
   private void start(int node) throws IOException {
+    Path dir = folder.resolve("" + node);
     List<String> flags =
-        List.of(
-            "--port",
-            "" + ports[node],
-            "--bind",
-            "127.0.0.1",
-            "--dir",
-            folder.resolve("" + node).toString(),
-            "--logfile",
-            folder.resolve(node + ".log").toString(),
-            "--save",
-            "",
-            "--cluster-enabled",
-            "yes",
-            "--cluster-port",
-            "" + busPorts[node],
-            "--cluster-node-timeout",
-            NODE_TIMEOUT_MILLIS);
+        ClusterProcesses.flags(dir, ports[node], busPorts[node], NODE_TIMEOUT_MILLIS);
+    flags.addAll(List.of("--logfile", folder.resolve(node + ".log").toString(), "--save", ""));
     if (isOurs(node)) {
       nodes[node] = ServerProcess.start(flags.toArray(String[]::new));
       return;
@@ -194,7 +159,7 @@ final class MixedRounds implements AutoCloseable {
       await(
           "a replica takes over from node " + victim,
           () -> {
-            Place place = places(witness).get(id(victim));
+            Place place = places(witness).get(NodesConf.id(victim));
             return place != null && place.slots().isEmpty();
           });
       takeovers++;

@@ -4,8 +4,10 @@ import static dev.rediscover.lessons.fixture.RealRedis.freePort;
 
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.Wire;
+import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.RespValues;
 import dev.rediscover.server.testing.ServerProcess;
+import dev.rediscover.server.testing.faults.ClusterProcesses;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -76,24 +78,11 @@ final class MoveKillRounds implements AutoCloseable {
   }
 
   private void start(int node) throws IOException {
-    nodes[node] =
-        ServerProcess.start(
-            "--port",
-            "" + ports[node],
-            "--dir",
-            Files.createDirectories(folder.resolve("" + node)).toString(),
-            "--appendonly",
-            "yes",
-            "--appendfsync",
-            "always",
-            "--enable-debug-command",
-            "yes",
-            "--cluster-enabled",
-            "yes",
-            "--cluster-port",
-            "" + busPorts[node],
-            "--cluster-node-timeout",
-            "3000");
+    Path dir = Files.createDirectories(folder.resolve("" + node));
+List<String> flags = ClusterProcesses.flags(dir, ports[node], busPorts[node], 3000);
+flags.addAll(List.of("--appendonly", "yes", "--appendfsync", "always"));
+flags.addAll(List.of("--enable-debug-command", "yes"));
+nodes[node] = ServerProcess.start(flags.toArray(String[]::new));
     nodes[node].port();
   }
 
@@ -193,9 +182,7 @@ final class MoveKillRounds implements AutoCloseable {
     String before = owner(0);
     int from = before.equals(id(0)) ? 0 : 1;
     Thread.sleep(random.nextInt(100));
-    String last = "" + LAST_SLOT;
-    String said =
-        ask(from, "CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", "0", last, "NODE", id(1 - from));
+    String said = ask(from, ClusterFolder.migrateSlots(0, LAST_SLOT, id(1 - from)));
     if (!said.startsWith("+")) {
       throw new AssertionError(said);
     }

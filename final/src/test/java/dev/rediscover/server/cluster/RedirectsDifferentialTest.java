@@ -8,11 +8,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.RealRedis;
 import dev.rediscover.lessons.fixture.Wire;
+import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.Script;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,41 +28,24 @@ class RedirectsDifferentialTest {
 
   @TempDir Path folder;
 
-  private String folderWith(String name, String nodes) throws IOException {
+  private List<String> settings(String name, String nodes, String coverage) throws IOException {
     Path own = Files.createDirectories(folder.resolve(name));
     Files.writeString(own.resolve("nodes.conf"), nodes);
-    return own.toString();
+    List<String> settings = new ArrayList<>(List.of("dir", own.toString()));
+    settings.addAll(List.of("cluster-enabled", "yes", "cluster-port", "" + freePort()));
+    // The other nodes aren't there. So that nobody minds, they have an hour to answer.
+    settings.addAll(List.of("cluster-node-timeout", "3600000"));
+    settings.addAll(List.of("cluster-require-full-coverage", coverage));
+    return settings;
   }
 
   private void compare(
       RealRedis.Release release, String nodes, String coverage, String state, String... scripts)
       throws IOException, InterruptedException {
-    // The other nodes aren't there. So that nobody minds, they have an hour to answer.
-    try (RunningServer ours =
-            RunningServer.startedNow(
-                "dir",
-                folderWith("ours", nodes),
-                "cluster-enabled",
-                "yes",
-                "cluster-port",
-                "" + freePort(),
-                "cluster-node-timeout",
-                "3600000",
-                "cluster-require-full-coverage",
-                coverage);
-        RealRedis theirs =
-            RealRedis.started(
-                release,
-                "--dir",
-                folderWith("theirs", nodes),
-                "--cluster-enabled",
-                "yes",
-                "--cluster-port",
-                "" + freePort(),
-                "--cluster-node-timeout",
-                "3600000",
-                "--cluster-require-full-coverage",
-                coverage)) {
+    String[] ourSettings = settings("ours", nodes, coverage).toArray(String[]::new);
+    String[] theirFlags = ClusterFolder.flags(settings("theirs", nodes, coverage));
+    try (RunningServer ours = RunningServer.startedNow(ourSettings);
+        RealRedis theirs = RealRedis.started(release, theirFlags)) {
       awaitState(ours.port(), state);
       awaitState(theirs.port(), state);
       for (String script : scripts) {

@@ -16,10 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 class RestartedClusterReplicaTest {
   @TempDir Path folder;
 
-  private static void awaitLink(RunningServer replica) {
-    Poll.until("the link is up", () -> replica.info("master_link_status").equals("up"));
-  }
-
   /// A key whose deadline is past is its primary's to delete: until then commands may come that mean it.
   @Test
   void replica_keepsDeadKeys_andNeedsNoSnapshot() throws Exception {
@@ -39,7 +35,7 @@ class RestartedClusterReplicaTest {
       replica.close();
 
       RunningServer again = cluster.ours("replica");
-      awaitLink(again);
+      Poll.until("the link is up", () -> again.info("master_link_status").equals("up"));
       assertThat(ask(again.port(), "DBSIZE")).as("keys after the restart").isEqualTo("2");
       assertThat(primary.info("sync_full")).as("snapshots that the primary sent").isEqualTo(sent);
       ask(port, "DEBUG", "SET-ACTIVE-EXPIRE", "1");

@@ -3,16 +3,16 @@ package dev.rediscover.server.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
+import dev.rediscover.server.testing.NodesConf;
 import dev.rediscover.server.testing.RespValues;
-import dev.rediscover.server.testing.faults.ClusterProcesses;
 import dev.rediscover.sharding.Slots;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /// Two cluster nodes that pass the workload's slot back and forth. Each also has a slot of its own,
@@ -40,25 +40,12 @@ final class ClusterTopology extends Topology {
   void start(List<String> flags) {
     List<String> all = new ArrayList<>(flags);
     Collections.addAll(all, "--cluster-enabled", "yes", "--cluster-node-timeout", "600000");
+    int[] ports = nodes.stream().mapToInt(CappedNode::port).toArray();
+    int[] busPorts = IntStream.of(ports).map(port -> port + 10_000).toArray();
     for (CappedNode node : nodes) {
-      // CLUSTER MEET would take seconds of gossip.
-      String epochs = "vars currentEpoch 2 lastVoteEpoch 0\n";
-      node.writeFile("nodes.conf", nodeLine(0, node) + nodeLine(1, node) + epochs);
+      node.writeFile("nodes.conf", NodesConf.of(nodes.indexOf(node), 2, ports, busPorts));
       node.start(all);
     }
-  }
-
-  private String nodeLine(int index, CappedNode self) {
-    CappedNode node = nodes.get(index);
-    return String.format(
-        Locale.ROOT,
-        "%s 127.0.0.1:%d@%d %s - 0 0 %d connected %s\n",
-        ClusterProcesses.id(index),
-        node.port(),
-        node.port() + 10_000,
-        node.equals(self) ? "myself,master" : "master",
-        index + 1,
-        index == 0 ? "0-8191" : "8192-16383");
   }
 
   @Override
@@ -100,7 +87,7 @@ final class ClusterTopology extends Topology {
             targetData.flush();
           }
           BigInteger targetDigest = number(target.digest());
-          String id = ClusterProcesses.id(nodes.indexOf(target));
+          String id = NodesConf.id(nodes.indexOf(target));
           owner.call("CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", SLOT, SLOT, "NODE", id);
           if (runsScript) {
             await("the migration begins", () -> !migrationState().equals("connecting"));

@@ -126,9 +126,7 @@ final class ComingSlotsTest {
     }
     ask(source, "SET", ARRIVING, "1");
     ask(target, "CLIENT", "PAUSE", "60000", "WRITE");
-    String[] migrate = {
-      "CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", "10000", "16383", "NODE", id(target)
-    };
+    String[] migrate = ClusterFolder.migrateSlots(10_000, 16_383, id(target));
     assertThat(ask(source, migrate)).isEqualTo("OK");
     assertThat(ask(source, migrate)).isEqualTo("ERR One of the slots is already being migrated");
     assertThat(setSlot(source, "MIGRATING", target)).isEqualTo(refusal);

@@ -1,8 +1,8 @@
 package dev.rediscover.server.migration;
 
 import static dev.rediscover.server.migration.MigrationCluster.MOVING;
-import static dev.rediscover.server.migration.MigrationCluster.id;
 import static dev.rediscover.server.migration.MigrationCluster.partner;
+import static dev.rediscover.server.testing.NodesConf.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.cluster.BusCounts;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.lessons.fixture.Wire;
+import dev.rediscover.server.testing.NodesConf;
 import dev.rediscover.server.testing.RunningServer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,7 +34,7 @@ final class ImportReclaimTest {
   private static final int STRINGS = 10;
   private static final String MOVING = MigrationCluster.MOVING;
   private static final String OWN = MigrationCluster.RESIDENT.get(TARGET);
-  private static final String IMPORT = "a".repeat(40) + " " + MigrationCluster.id(0);
+  private static final String IMPORT = "a".repeat(40) + " " + NodesConf.id(0);
   private static final String BEGIN = "CLUSTER SYNCSLOTS BEGIN " + IMPORT + " 1 0 8191";
   private static final String ABORT = "CLUSTER SYNCSLOTS OWNER " + IMPORT + " 0 8191";
 

@@ -4,7 +4,6 @@ import static dev.rediscover.server.testing.ClusterFolder.awaitOk;
 import static dev.rediscover.server.testing.ClusterFolder.meet;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.bytes.Slice;
 import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.Wire;
@@ -13,6 +12,7 @@ import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.RunningServer;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,6 +45,28 @@ final class MigrationBufferTest {
     awaitOk(source.port(), target.port());
   }
 
+  @AfterEach
+  void thawTarget() {
+    thaw.complete(null);
+  }
+
+  /// The target freezes when it has received its first key.
+  private void migrateToAFreezingTarget() {
+    ActiveLog freezing =
+        (_, resp) -> {
+          if (resp.length() > 100_000) {
+            thaw.join();
+          }
+        };
+    target.runOnEngine(() -> target.node().writeLogs.add(freezing));
+    assertThat(wire.ask(ClusterFolder.migrateSlots(0, 16_000, id))).isEqualTo("+OK\r\n");
+  }
+
+  private void awaitSnapshot() {
+    Poll.soon(
+        "the snapshot begins", () -> wire.ask("CLUSTER", "GETSLOTMIGRATIONS").contains("snapshot"));
+  }
+
   @Test
   void frozenTarget_bufferIsCountedAndBounded_andTheSlotsStay() {
     String value = "v".repeat(200_000);
@@ -52,44 +74,30 @@ final class MigrationBufferTest {
       wire.ask("SET", "k" + i, value);
     }
     source.setCeiling(MemoryCeiling.fixed(CEILING, CEILING / 4));
-    // The target freezes when it has received its first key.
-    target.runOnEngine(() -> target.node().writeLogs.add(new FreezingLog(thaw)));
-    try {
-      assertThat(wire.ask("CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", "0", "16000", "NODE", id))
-          .isEqualTo("+OK\r\n");
-      Poll.soon(
-          "the snapshot begins",
-          () -> wire.ask("CLUSTER", "GETSLOTMIGRATIONS").contains("snapshot"));
-      long before = Long.parseLong(RunningServer.value(wire.ask("INFO"), "used_memory"));
-      long peak = 0;
-      for (int i = 0; i < 150; i++) {
-        assertThat(wire.ask("SET", "k0", value)).isEqualTo("+OK\r\n");
-        peak = Math.max(peak, source.onEngine(() -> source.node().engine.memory().usedBytes()));
-      }
-      assertThat(peak - before).isBetween(CEILING / 16, CEILING / 4 + (1 << 20));
-      assertThat(wire.ask("CLUSTER", "GETSLOTMIGRATIONS")).contains("failed");
-      assertThat(source.info("mem_slot_migration_buffers")).isEqualTo("0");
-      assertThat(wire.ask("DBSIZE")).isEqualTo(":100\r\n");
-    } finally {
-      thaw.complete(null);
+    migrateToAFreezingTarget();
+    awaitSnapshot();
+    long before = Long.parseLong(RunningServer.value(wire.ask("INFO"), "used_memory"));
+    long peak = 0;
+    for (int i = 0; i < 150; i++) {
+      assertThat(wire.ask("SET", "k0", value)).isEqualTo("+OK\r\n");
+      peak = Math.max(peak, source.onEngine(() -> source.node().engine.memory().usedBytes()));
     }
+    assertThat(peak - before).isBetween(CEILING / 16, CEILING / 4 + (1 << 20));
+    assertThat(wire.ask("CLUSTER", "GETSLOTMIGRATIONS")).contains("failed");
+    assertThat(source.info("mem_slot_migration_buffers")).isEqualTo("0");
+    assertThat(wire.ask("DBSIZE")).isEqualTo(":100\r\n");
   }
 
   @Test
   void scriptLargerThanTheBuffer_reachesTheTarget() {
     wire.ask("SET", "k", "v".repeat(200_000));
     source.setCeiling(MemoryCeiling.fixed(CEILING / 8, CEILING / 8));
-    target.runOnEngine(() -> target.node().writeLogs.add(new FreezingLog(thaw)));
-    try {
-      wire.ask("CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", "0", "16000", "NODE", id);
-      Poll.soon(
-          "the source forwards writes",
-          () -> source.onEngine(() -> source.node().writeLogs.isOn()));
-      String script = "for i = 1, 80 do redis.call('SET', KEYS[1], string.rep('v', 50000 + i)) end";
-      assertThat(wire.ask("EVAL", script, "1", "k")).isEqualTo("$-1\r\n");
-    } finally {
-      thaw.complete(null);
-    }
+    migrateToAFreezingTarget();
+    Poll.soon(
+        "the source forwards writes", () -> source.onEngine(() -> source.node().writeLogs.isOn()));
+    String script = "for i = 1, 80 do redis.call('SET', KEYS[1], string.rep('v', 50000 + i)) end";
+    assertThat(wire.ask("EVAL", script, "1", "k")).isEqualTo("$-1\r\n");
+    thawTarget();
     Poll.eventually(
         "the migration ends",
         () -> wire.ask("CLUSTER", "GETSLOTMIGRATIONS").matches("(?s).*(success|failed).*"));
@@ -102,28 +110,12 @@ final class MigrationBufferTest {
       wire.ask("SETRANGE", "k" + i, "200000", "v");
     }
     long before = source.onEngine(() -> source.node().engine.memory().arena().usedBytes());
-    target.runOnEngine(() -> target.node().writeLogs.add(new FreezingLog(thaw)));
-    try {
-      wire.ask("CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", "0", "16000", "NODE", id);
-      Poll.soon(
-          "the snapshot begins",
-          () -> wire.ask("CLUSTER", "GETSLOTMIGRATIONS").contains("snapshot"));
-      assertThat(wire.ask("DEBUG", "RELOAD")).isEqualTo("+OK\r\n");
-      assertThat(source.onEngine(() -> source.node().engine.memory().arena().usedBytes()))
-          .isLessThan(before * 5 / 4);
-      assertThat(wire.ask("CLUSTER", "GETSLOTMIGRATIONS")).contains("the dataset was flushed");
-      assertThat(wire.ask("DBSIZE")).isEqualTo(":150\r\n");
-    } finally {
-      thaw.complete(null);
-    }
-  }
-
-  private record FreezingLog(CompletableFuture<Void> thaw) implements ActiveLog {
-    @Override
-    public void append(int database, Slice resp) {
-      if (resp.length() > 100_000) {
-        thaw.join();
-      }
-    }
+    migrateToAFreezingTarget();
+    awaitSnapshot();
+    assertThat(wire.ask("DEBUG", "RELOAD")).isEqualTo("+OK\r\n");
+    assertThat(source.onEngine(() -> source.node().engine.memory().arena().usedBytes()))
+        .isLessThan(before * 5 / 4);
+    assertThat(wire.ask("CLUSTER", "GETSLOTMIGRATIONS")).contains("the dataset was flushed");
+    assertThat(wire.ask("DBSIZE")).isEqualTo(":150\r\n");
   }
 }

@@ -1,13 +1,14 @@
 package dev.rediscover.server.migration;
 
+import static dev.rediscover.server.testing.NodesConf.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.bytes.Slice;
 import dev.rediscover.engine.Engine;
 import dev.rediscover.lessons.fixture.Poll;
-import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.FreePorts;
+import dev.rediscover.server.testing.NodesConf;
 import dev.rediscover.server.testing.RespValues;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.sharding.Slots;
@@ -15,7 +16,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -51,7 +51,8 @@ final class MigrationCluster implements AutoCloseable {
     this.folder = folder;
     for (int node = 0; node < NODES; node++) {
       Path directory = Files.createDirectories(folder.resolve("node" + node));
-      Files.writeString(directory.resolve("nodes.conf"), nodesFile(node));
+      Files.writeString(
+          directory.resolve("nodes.conf"), NodesConf.of(node, 2, relayPorts, busPorts));
       relays[node] = new MigrationRelay(relayPorts[node], ports[node]);
       start(node);
     }
@@ -61,24 +62,6 @@ final class MigrationCluster implements AutoCloseable {
 
   private static int[] newPorts() {
     return IntStream.generate(FreePorts::next).limit(NODES).toArray();
-  }
-
-  private String nodesFile(int self) {
-    StringBuilder file = new StringBuilder();
-    for (int node = 0; node < NODES; node++) {
-      file.append(
-          String.format(
-              Locale.ROOT,
-              "%s 127.0.0.1:%d@%d %s%s 0 0 %d connected%s\n",
-              id(node),
-              relayPorts[node],
-              busPorts[node],
-              node == self ? "myself," : "",
-              node < 2 ? "master -" : "slave " + id(partner(node)),
-              node % 2 + 1,
-              List.of(" 0-8191", " 8192-16383", "", "").get(node)));
-    }
-    return file + "vars currentEpoch 2 lastVoteEpoch 0\n";
   }
 
   /// Starts a node with its `nodes.conf` and no data.
@@ -113,10 +96,6 @@ final class MigrationCluster implements AutoCloseable {
 
   private IntStream running() {
     return IntStream.range(0, NODES).filter(node -> nodes[node] != null);
-  }
-
-  static String id(int node) {
-    return Integer.toString(node + 1).repeat(40);
   }
 
   /// The other node of the same shard.
@@ -179,16 +158,13 @@ final class MigrationCluster implements AutoCloseable {
 
   /// Returns the reply to CLUSTER MIGRATESLOTS.
   String migrate(int source, int target) {
-    String slot = "" + SLOT;
-    return ask(source, "CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", slot, slot, "NODE", id(target));
+    return ask(source, ClusterFolder.migrateSlots(SLOT, SLOT, id(target)));
   }
 
   /// Returns a field of the node's latest migration, or "" if it has had none.
   String migration(int node, String field) {
-    try (Wire wire = nodes[node].connect()) {
-      List<String> values = RespValues.of(wire.ask("CLUSTER", "GETSLOTMIGRATIONS"));
-      return values.isEmpty() ? "" : values.get(values.indexOf(field) + 1);
-    }
+    List<String> values = RespValues.of(nodes[node].ask("CLUSTER", "GETSLOTMIGRATIONS"));
+    return values.isEmpty() ? "" : values.get(values.indexOf(field) + 1);
   }
 
   void awaitMigrationsEnded() {
@@ -232,11 +208,7 @@ final class MigrationCluster implements AutoCloseable {
       Poll.until("a shard has one primary", () -> isPrimary(first) != isPrimary(partner(first)));
       awaitReplica(primaryOf(shard));
     }
-    running()
-        .forEach(node ->
-            Poll.until(
-                "node " + node + " serves",
-                () -> ask(node, "CLUSTER", "INFO").contains("cluster_state:ok")));
+    running().forEach(node -> ClusterFolder.awaitOk(ports[node]));
   }
 
   private void awaitReplica(int primary) {

@@ -55,16 +55,8 @@ final class SlotMovesTest {
   }
 
   private void migrate(RunningServer from, RunningServer to, int firstSlot, int lastSlot) {
-    assertThat(
-            from.ask(
-                "CLUSTER",
-                "MIGRATESLOTS",
-                "SLOTSRANGE",
-                "" + firstSlot,
-                "" + lastSlot,
-                "NODE",
-                id(to.port())))
-        .isEqualTo("+OK\r\n");
+    String[] command = ClusterFolder.migrateSlots(firstSlot, lastSlot, id(to.port()));
+    assertThat(from.ask(command)).isEqualTo("+OK\r\n");
   }
 
   /// Counts up keys of its own, wherever they are, and expects each answer to be one more than the last.

@@ -43,17 +43,17 @@ public final class ClusterFolder implements AutoCloseable {
   }
 
   /// One of ours, with what the last one of that name left in its folder.
-public RunningServer ours(String name) {
-Path own = Unchecked.get(() -> Files.createDirectories(folder.resolve(name)));
-List<String> settings = settings();
-settings.addAll(List.of("dir", own.toString()));
-if (!encryption.isEmpty()) {
-settings.addAll(List.of("port", "" + FreePorts.next()));
-}
-RunningServer node = RunningServer.startedNow(settings.toArray(String[]::new));
-stops.add(node::close);
-return node;
-}
+  public RunningServer ours(String name) {
+    Path own = Unchecked.get(() -> Files.createDirectories(folder.resolve(name)));
+    List<String> settings = settings();
+    settings.addAll(List.of("dir", own.toString()));
+    if (!encryption.isEmpty()) {
+      settings.addAll(List.of("port", "" + FreePorts.next()));
+    }
+    RunningServer node = RunningServer.startedNow(settings.toArray(String[]::new));
+    stops.add(node::close);
+    return node;
+  }
 
   /// A real one.
   public RealRedis theirs() {
@@ -113,6 +113,11 @@ return node;
     return ask(port, "CLUSTER", "MYID");
   }
 
+  /// The command that migrates a range of slots to the node with this ID.
+  public static String[] migrateSlots(int first, int last, String id) {
+    return ("CLUSTER MIGRATESLOTS SLOTSRANGE " + first + " " + last + " NODE " + id).split(" ");
+  }
+
   /// Makes one node meet another, without waiting for the handshake.
   public static void meet(int port, int other) {
     String busPort = ask(other, "CONFIG", "GET", "cluster-port").lines().toList().getLast();
@@ -162,14 +167,14 @@ return node;
   }
 
   /// What one of Redis' programs says.
-public static String run(String... command) {
-return Unchecked.get(() -> ProgramRun.of(command)).output();
-}
+  public static String run(String... command) {
+    return Unchecked.get(() -> ProgramRun.of(command)).output();
+  }
 
   /// What `redis-cli --cluster` says.
-public static String tool(String... words) {
-return run(ConfiguredServer.concat(new String[] {"redis-cli", "--cluster"}, words));
-}
+  public static String tool(String... words) {
+    return run(ConfiguredServer.concat(new String[] {"redis-cli", "--cluster"}, words));
+  }
 
   /// Ends all nodes.
   @Override

@@ -164,11 +164,7 @@ class EncryptedClusterTest {
     String id = id(primary.port());
     assertThat(known.cli("--cluster", "add-node", at(replica), at(first)))
         .contains("added correctly");
-    Poll.until("it knows the primary", () -> ask(replica, "CLUSTER", "NODES").contains(id));
-    assertThat(ask(replica, "CLUSTER", "REPLICATE", id)).isEqualTo("OK");
-    Poll.until(
-        "it's in sync",
-        () -> ask(replica, "INFO", "replication").contains("master_link_status:up"));
+    ClusterFolder.replicate(replica, primary.port());
     String own = id(replica);
     Poll.until("others know it", () -> ask(first, "CLUSTER", "REPLICAS", id).contains(own));
     ClusterFolder.awaitElectable(replica, first, second);

@@ -208,15 +208,13 @@ final class FieldExpiryServerTest {
 
   @Test
   void atomicSlotMigration_leavesExpirationToTheSourceUntilTheHandover() throws Exception {
-    ClusterFolder cluster = new ClusterFolder(folder, 60_000);
-    try {
+    try (ClusterFolder cluster = new ClusterFolder(folder, 60_000)) {
       RunningServer source = cluster.ours();
       RunningServer target = cluster.ours();
       values(source, "CLUSTER ADDSLOTSRANGE 10000 16383");
       values(target, "CLUSTER ADDSLOTSRANGE 0 9999");
       values(target, "CLUSTER SET-CONFIG-EPOCH 2");
-      String bus = values(target, "CONFIG GET cluster-port").getLast();
-      values(source, "CLUSTER MEET 127.0.0.1 " + target.port() + " " + bus);
+      ClusterFolder.meet(source.port(), target.port());
       ClusterFolder.awaitOk(source.port(), target.port());
 
       // Key `d` is in slot 11298.
@@ -240,8 +238,6 @@ final class FieldExpiryServerTest {
       }
       awaitExpired(target, 1);
       assertThat(values(target, "HKEYS a")).containsExactly("kept");
-    } finally {
-      cluster.close();
     }
   }
 

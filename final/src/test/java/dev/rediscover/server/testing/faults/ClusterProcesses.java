@@ -3,6 +3,7 @@ package dev.rediscover.server.testing.faults;
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.FreePorts;
+import dev.rediscover.server.testing.NodesConf;
 import dev.rediscover.server.testing.ServerProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /// A cluster of our servers, each a process that can be killed, frozen and started again: three primaries, and a
@@ -24,8 +24,6 @@ public final class ClusterProcesses implements AutoCloseable {
 
   /// So long that nobody counts as failed: who was killed is back before, on a busy machine, too.
   private static final int NODE_TIMEOUT_MILLIS = 600_000;
-
-  private static final int SLOTS = 16_384;
 
   private final Path folder;
   private final int timeoutMillis;
@@ -48,7 +46,7 @@ public final class ClusterProcesses implements AutoCloseable {
     }
     for (int node = 0; node <= REPLICA; node++) {
       Path own = Files.createDirectories(folder.resolve("node" + node));
-      Files.writeString(own.resolve("nodes.conf"), map(node));
+      Files.writeString(own.resolve("nodes.conf"), NodesConf.of(node, PRIMARIES, ports, busPorts));
       begin(node);
     }
     for (int node = 0; node <= REPLICA; node++) {
@@ -57,57 +55,22 @@ public final class ClusterProcesses implements AutoCloseable {
     awaitAll();
   }
 
-  public static String id(int node) {
-    return Integer.toHexString(10 + node).repeat(40);
-  }
-
-  /// As if the nodes had met long ago.
-  private String map(int self) {
-    StringBuilder map = new StringBuilder();
-    for (int node = 0; node <= REPLICA; node++) {
-      map.append(
-          String.format(Locale.ROOT, "%s 127.0.0.1:%d@%d ", id(node), ports[node], busPorts[node]));
-      map.append(node == self ? "myself," : "");
-      map.append(node == REPLICA ? "slave " + id(0) : "master -");
-      map.append(" 0 0 ").append(node % PRIMARIES + 1).append(" connected");
-      if (node < PRIMARIES) {
-        map.append(
-            String.format(
-                Locale.ROOT,
-                " %d-%d",
-                SLOTS * node / PRIMARIES,
-                SLOTS * (node + 1) / PRIMARIES - 1));
-      }
-      map.append('\n');
-    }
-    return map.append("vars currentEpoch 3 lastVoteEpoch 0\n").toString();
-  }
-
   private void begin(int node) {
-    nodes[node] =
-        ServerProcess.start(
-            "--port",
-            "" + ports[node],
-            "--bind",
-            "127.0.0.1",
-            "--dir",
-            folder.resolve("node" + node).toString(),
-            "--cluster-enabled",
-            "yes",
-            "--cluster-port",
-            "" + busPorts[node],
-            "--cluster-node-timeout",
-            "" + timeoutMillis,
-            "--cluster-replica-no-failover",
-            "yes",
-            "--repl-diskless-sync-delay",
-            "0",
-            "--appendonly",
-            "yes",
-            "--appendfsync",
-            "always",
-            "--enable-debug-command",
-            "yes");
+    List<String> flags =
+        flags(folder.resolve("node" + node), ports[node], busPorts[node], timeoutMillis);
+    flags.addAll(List.of("--cluster-replica-no-failover", "yes"));
+    flags.addAll(List.of("--repl-diskless-sync-delay", "0", "--enable-debug-command", "yes"));
+    flags.addAll(List.of("--appendonly", "yes", "--appendfsync", "always"));
+    nodes[node] = ServerProcess.start(flags.toArray(String[]::new));
+  }
+
+  /// The flags that every node needs, ours or Redis. The caller may add more.
+  public static List<String> flags(Path dir, int port, int busPort, int timeoutMillis) {
+    List<String> flags = new ArrayList<>(List.of("--dir", dir.toString()));
+    flags.addAll(List.of("--bind", "127.0.0.1", "--port", "" + port));
+    flags.addAll(List.of("--cluster-enabled", "yes", "--cluster-port", "" + busPort));
+    flags.addAll(List.of("--cluster-node-timeout", "" + timeoutMillis));
+    return flags;
   }
 
   int port(int node) {

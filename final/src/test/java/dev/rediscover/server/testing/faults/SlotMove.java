@@ -1,6 +1,7 @@
 package dev.rediscover.server.testing.faults;
 
 import dev.rediscover.lessons.fixture.WaitLimit;
+import dev.rediscover.server.testing.NodesConf;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -57,18 +58,18 @@ public final class SlotMove {
 
   private void attempt() {
     String number = "" + slot;
-    if (say(to, "SETSLOT", number, "IMPORTING", ClusterProcesses.id(from))) {
+    if (say(to, "SETSLOT", number, "IMPORTING", NodesConf.id(from))) {
       whenDone.accept(Step.TARGET_IMPORTS);
-      if (say(from, "SETSLOT", number, "MIGRATING", ClusterProcesses.id(to))) {
+      if (say(from, "SETSLOT", number, "MIGRATING", NodesConf.id(to))) {
         whenDone.accept(Step.SOURCE_MIGRATES);
         while (moveSome()) {}
         whenDone.accept(Step.ALL_KEYS);
       }
-      say(to, "SETSLOT", number, "NODE", ClusterProcesses.id(to));
+      say(to, "SETSLOT", number, "NODE", NodesConf.id(to));
       whenDone.accept(Step.TARGET_OWNS);
     }
     for (int node = 0; node < ClusterProcesses.PRIMARIES; node++) {
-      say(node, "SETSLOT", number, "NODE", ClusterProcesses.id(to));
+      say(node, "SETSLOT", number, "NODE", NodesConf.id(to));
     }
   }
 
