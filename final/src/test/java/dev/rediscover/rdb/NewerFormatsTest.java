@@ -140,7 +140,7 @@ final class NewerFormatsTest {
         Wire toRestored = restored.connect()) {
       write(wire, SEED, release == Release.REDIS_7_4);
       rewrite(wire);
-      DataDirectories.ask(replica, "REPLICAOF", "127.0.0.1", "" + peer.port());
+      replica.ask("REPLICAOF", "127.0.0.1", "" + peer.port());
       awaitReplica(wire);
       write(wire, SEED + 1, release == Release.REDIS_7_4);
       awaitReplica(wire);

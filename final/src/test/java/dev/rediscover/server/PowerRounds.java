@@ -3,6 +3,7 @@ package dev.rediscover.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.fixture.Wire;
+import dev.rediscover.server.testing.DataDirectories;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.ShakyDisk;
 import dev.rediscover.simulator.PowerLoss;
@@ -40,19 +41,8 @@ final class PowerRounds extends CrashRounds {
 
   @Override
   void start() {
-    server =
-        new RunningServer(
-                "dir",
-                folder.toString(),
-                "appendonly",
-                "yes",
-                "appendfsync",
-                policy,
-                "auto-aof-rewrite-min-size",
-                "4kb")
-            .withMovingClock()
-            .on(disk)
-            .begun();
+    String[] aof = {"appendonly", "yes", "appendfsync", policy, "auto-aof-rewrite-min-size", "4kb"};
+server = DataDirectories.serverOn(folder, aof).on(disk).begun();
   }
 
   @Override

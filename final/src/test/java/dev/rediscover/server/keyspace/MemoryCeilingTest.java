@@ -8,8 +8,8 @@ import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.ActiveLog;
 import dev.rediscover.server.testing.FakeReplica;
+import dev.rediscover.server.testing.RestartFixture;
 import dev.rediscover.server.testing.RunningServer;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -17,15 +17,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /// Admission control and eviction under an injected memory ceiling.
 @Timeout(180)
-final class MemoryCeilingTest {
+final class MemoryCeilingTest extends RestartFixture {
   private static final String OK = "+OK\r\n";
   private static final int KB = 1 << 10;
   private static final int MB = 1 << 20;
@@ -84,25 +82,13 @@ final class MemoryCeilingTest {
           GEOSEARCHSTORE d z FROMLONLAT -179 -85 BYRADIUS 500 km; XREADGROUP GROUP g c STREAMS x >
           """);
 
-  @TempDir private Path folder;
-
-  private RunningServer server;
-  private Wire wire;
-
   private static List<String> commands(String text) {
     return Stream.of(text.split("[;\n]")).map(String::strip).toList();
   }
 
   @BeforeEach
-  void start() {
-    server = RunningServer.started("dir", folder.toString());
-    wire = server.connect();
-  }
-
-  @AfterEach
-  void stop() {
-    wire.close();
-    server.close();
+  void startServer() {
+    start();
   }
 
   private long used() {
@@ -239,7 +225,6 @@ final class MemoryCeilingTest {
     run("GET s; INFO; CONFIG SET maxmemory-samples 6; SAVE; BGSAVE; BGREWRITEAOF; SLOWLOG RESET");
     wire.sendCommand("SHUTDOWN", "SAVE");
     server.await("the shutdown", () -> "exit".equals(server.death()));
-    stop();
     start();
     assertThat(ask("DEBUG DIGEST")).isEqualTo(digest);
   }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rediscover.lessons.board.Layers;
 import dev.rediscover.lessons.fixture.Poll;
-import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.FreePorts;
+import dev.rediscover.server.testing.RestartFixture;
 import dev.rediscover.server.testing.RunningServer;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,24 +18,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The memory ceiling no longer counts a deleted value or a finished request, so no reused object
 /// may keep its array on the heap.
-final class DeletedValuesTest {
+final class DeletedValuesTest extends RestartFixture {
   /// Larger than the buffers that the AOF keeps for reuse.
   private static final String BIG = "x".repeat(5 << 20);
-
-  @TempDir Path folder;
 
   @BeforeEach
   void requireTheReference() {
     assumeTrue(Layers.ofThisRun().mine().isEmpty());
   }
 
-  private static String ask(Wire wire, String command) {
+  private String ask(String command) {
     return wire.ask(command.replace("BIG", BIG).split(" ", -1));
   }
 
-  private static void run(Wire wire, String commands) {
+  private void run(String commands) {
     for (String command : commands.split("; ", -1)) {
-      assertThat(ask(wire, command)).as(command).doesNotStartWith("-");
+      assertThat(ask(command)).as(command).doesNotStartWith("-");
     }
   }
 
@@ -71,63 +69,47 @@ final class DeletedValuesTest {
         "XADD k 1 f BIG; XADD k 2 f v; XRANGE k - +; XDEL k 1"
       })
   void standalone_retainsNothing(String commands) {
-    try (var server = RunningServer.started("dir", folder.toString());
-        Wire wire = server.connect()) {
-      run(wire, commands);
-      assertThat(largeArrays(server)).as(commands).isEmpty();
-    }
+    start();
+    run(commands);
+    assertThat(largeArrays(server)).as(commands).isEmpty();
   }
 
   /// No command follows the failure, because it would overwrite the reused call.
   @ParameterizedTest
   @ValueSource(strings = {"FAIL BIG", "EVAL redis.call('FAIL',ARGV[1]) 0 BIG"})
   void commandThatThrows_retainsNothing(String command) {
-    try (var server = RunningServer.started("dir", folder.toString());
-        Wire wire = server.connect()) {
-      server.addCommand(
-          "FAIL",
-          (_, _) -> {
-            throw new IllegalStateException("injected");
-          });
+    start();
+    server.addCommand(
+        "FAIL",
+        (_, _) -> {
+          throw new IllegalStateException("injected");
+        });
 
-      assertThat(ask(wire, command)).startsWith("-ERR");
+    assertThat(ask(command)).startsWith("-ERR");
 
-      assertThat(largeArrays(server)).as(command).isEmpty();
-    }
+    assertThat(largeArrays(server)).as(command).isEmpty();
   }
 
   @Test
   void clusterNode_retainsNothing() {
     String port = Integer.toString(FreePorts.next());
-    try (var server =
-            RunningServer.startedNow(
-                "dir", folder.toString(), "port", port, "cluster-enabled", "yes");
-        Wire wire = server.connect()) {
-      run(wire, "CLUSTER ADDSLOTSRANGE 0 16383");
-      Poll.until("the node serves", () -> wire.ask("EXISTS", "k").startsWith(":"));
-      run(wire, "SET k BIG; DEL k; EXISTS BIG");
-      assertThat(largeArrays(server)).isEmpty();
-    }
+    start(onFolder("port", port, "cluster-enabled", "yes").withMovingClock());
+    run("CLUSTER ADDSLOTSRANGE 0 16383");
+    Poll.until("the node serves", () -> wire.ask("EXISTS", "k").startsWith(":"));
+    run("SET k BIG; DEL k; EXISTS BIG");
+    assertThat(largeArrays(server)).isEmpty();
   }
 
   @Test
   void primaryWithAnAof_andItsReplica_retainOnlyTheStoredValue(@TempDir Path other) {
-    try (var primary =
-            RunningServer.startedNow(
-                "dir",
-                folder.toString(),
-                "appendonly",
-                "yes",
-                "appendfsync",
-                "always",
-                "repl-diskless-sync-delay",
-                "0");
-        var replica =
-            RunningServer.startedNow(
-                "dir", other.toString(), "replicaof", "127.0.0.1 " + primary.port());
-        Wire wire = primary.connect()) {
-      run(wire, "SET synced BIG; WAIT 1 0; DEL synced; SET stored BIG; WAIT 1 0");
-      assertThat(largeArrays(primary)).hasSize(1);
+    start(
+        onFolder("appendonly", "yes", "appendfsync", "always", "repl-diskless-sync-delay", "0")
+            .withMovingClock());
+    try (var replica =
+        RunningServer.startedNow(
+            "dir", other.toString(), "replicaof", "127.0.0.1 " + server.port())) {
+      run("SET synced BIG; WAIT 1 0; DEL synced; SET stored BIG; WAIT 1 0");
+      assertThat(largeArrays(server)).hasSize(1);
       assertThat(largeArrays(replica)).hasSize(1);
     }
   }

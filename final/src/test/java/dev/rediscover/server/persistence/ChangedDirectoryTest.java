@@ -1,7 +1,6 @@
 package dev.rediscover.server.persistence;
 
 import static dev.rediscover.server.testing.DataDirectories.OK;
-import static dev.rediscover.server.testing.DataDirectories.ask;
 import static dev.rediscover.server.testing.DataDirectories.awaitRewrite;
 import static dev.rediscover.server.testing.DataDirectories.awaitSameOffset;
 import static dev.rediscover.server.testing.DataDirectories.rewrite;
@@ -31,18 +30,18 @@ final class ChangedDirectoryTest {
   @TempDir private Path fresh;
 
   private void changeDir(RunningServer server, Path dir) {
-    assertThat(ask(server, "CONFIG", "SET", "dir", WireText.of(dir.toString()))).isEqualTo(OK);
+    assertThat(server.ask("CONFIG", "SET", "dir", WireText.of(dir.toString()))).isEqualTo(OK);
   }
 
   private static void beginSlowRewrite(RunningServer server) {
-    ask(server, "CONFIG", "SET", "rdb-key-save-delay", "60000000");
-    ask(server, "BGREWRITEAOF");
+    server.ask("CONFIG", "SET", "rdb-key-save-delay", "60000000");
+    server.ask("BGREWRITEAOF");
     server.await("the base begins", () -> server.node().log.figures().rewrittenKeysInAll() > 0);
   }
 
   private static void expectCounter(Path dir, int value) {
     try (RunningServer server = startWithAof(dir)) {
-      assertThat(ask(server, "INCRBY", "n", "0")).isEqualTo(":" + value + "\r\n");
+      assertThat(server.ask("INCRBY", "n", "0")).isEqualTo(":" + value + "\r\n");
     }
   }
 
@@ -50,15 +49,15 @@ final class ChangedDirectoryTest {
   @ValueSource(strings = {"yes", "no"})
   void rewrite_movesTheAof_withTheWritesOfThatTime(String preamble) {
     try (RunningServer server = start(old, "appendonly", "yes", "aof-use-rdb-preamble", preamble)) {
-      ask(server, "INCR", "n");
+      server.ask("INCR", "n");
       changeDir(server, fresh);
-      ask(server, "INCR", "n");
-      assertThat(ask(server, "DEBUG", "LOADAOF")).isEqualTo(OK);
+      server.ask("INCR", "n");
+      assertThat(server.ask("DEBUG", "LOADAOF")).isEqualTo(OK);
       beginSlowRewrite(server);
-      ask(server, "INCR", "n");
-      ask(server, "CONFIG", "SET", "rdb-key-save-delay", "0");
+      server.ask("INCR", "n");
+      server.ask("CONFIG", "SET", "rdb-key-save-delay", "0");
       assertThat(awaitRewrite(server)).isEqualTo("ok");
-      ask(server, "INCR", "n");
+      server.ask("INCR", "n");
     }
     expectCounter(fresh, 4);
   }
@@ -67,11 +66,11 @@ final class ChangedDirectoryTest {
   void aof_movesBack() {
     try (RunningServer server = startWithAof(old)) {
       for (Path dir : new Path[] {fresh, fresh, old}) {
-        ask(server, "INCR", "n");
+        server.ask("INCR", "n");
         changeDir(server, dir);
         assertThat(rewrite(server)).isEqualTo("ok");
       }
-      ask(server, "INCR", "n");
+      server.ask("INCR", "n");
     }
     expectCounter(old, 4);
   }
@@ -82,14 +81,14 @@ final class ChangedDirectoryTest {
     ShakyDisk after;
     try (RunningServer server =
         serverOn(old, "appendonly", "yes", "appendfsync", "always").on(disk).begun()) {
-      ask(server, "INCR", "n");
+      server.ask("INCR", "n");
       changeDir(server, fresh);
       beginSlowRewrite(server);
-      ask(server, "INCR", "n");
+      server.ask("INCR", "n");
       after = disk.powerLoss(new SplittableRandom(1), PowerLoss.ANY);
     }
     try (RunningServer server = serverOn(old, "appendonly", "yes").on(after).begun()) {
-      assertThat(ask(server, "GET", "n")).isEqualTo("$1\r\n2\r\n");
+      assertThat(server.ask("GET", "n")).isEqualTo("$1\r\n2\r\n");
     }
   }
 
@@ -98,19 +97,19 @@ final class ChangedDirectoryTest {
     ShakyDisk disk = new ShakyDisk();
     try (RunningServer server =
         serverOn(old, "appendonly", "yes", "appendfsync", "always").on(disk).begun()) {
-      ask(server, "INCR", "n");
+      server.ask("INCR", "n");
       changeDir(server, fresh);
       beginSlowRewrite(server);
       disk.room(fresh.resolve("appendonlydir"), 0);
-      assertThat(ask(server, "INCR", "n")).isEqualTo(":2\r\n");
+      assertThat(server.ask("INCR", "n")).isEqualTo(":2\r\n");
       disk.room(fresh.resolve("appendonlydir"), 1 << 20);
-      ask(server, "CONFIG", "SET", "rdb-key-save-delay", "0");
+      server.ask("CONFIG", "SET", "rdb-key-save-delay", "0");
       assertThat(awaitRewrite(server)).isEqualTo("err");
-      assertThat(ask(server, "INCR", "n")).isEqualTo(":3\r\n");
+      assertThat(server.ask("INCR", "n")).isEqualTo(":3\r\n");
       assertThat(server.death()).isNull();
     }
     try (RunningServer server = serverOn(old, "appendonly", "yes").on(disk).begun()) {
-      assertThat(ask(server, "GET", "n")).isEqualTo("$1\r\n3\r\n");
+      assertThat(server.ask("GET", "n")).isEqualTo("$1\r\n3\r\n");
     }
   }
 
@@ -119,15 +118,15 @@ final class ChangedDirectoryTest {
     ShakyDisk disk = new ShakyDisk();
     try (RunningServer server = serverOn(old, "appendonly", "yes").on(disk).begun()) {
       disk.room(old.resolve("appendonlydir"), 0);
-      ask(server, "INCR", "n");
+      server.ask("INCR", "n");
       server.await("the write fails", () -> server.node().log.output().refusal() != null);
-      assertThat(ask(server, "SHUTDOWN")).startsWith("-ERR Errors trying to SHUTDOWN");
+      assertThat(server.ask("SHUTDOWN")).startsWith("-ERR Errors trying to SHUTDOWN");
       changeDir(server, fresh);
       assertThat(rewrite(server)).isEqualTo("ok");
-      assertThat(ask(server, "INCR", "n")).isEqualTo(":2\r\n");
+      assertThat(server.ask("INCR", "n")).isEqualTo(":2\r\n");
     }
     try (RunningServer server = serverOn(fresh, "appendonly", "yes").on(disk).begun()) {
-      assertThat(ask(server, "GET", "n")).isEqualTo("$1\r\n2\r\n");
+      assertThat(server.ask("GET", "n")).isEqualTo("$1\r\n2\r\n");
     }
   }
 
@@ -135,10 +134,10 @@ final class ChangedDirectoryTest {
   void moveOntoAnotherServersAof_fails() {
     try (RunningServer server = startWithAof(old);
         RunningServer other = startWithAof(fresh)) {
-      ask(other, "INCRBY", "n", "7");
+      other.ask("INCRBY", "n", "7");
       changeDir(server, fresh);
       assertThat(rewrite(server)).isEqualTo("err");
-      ask(server, "INCR", "n");
+      server.ask("INCR", "n");
     }
     expectCounter(old, 1);
     expectCounter(fresh, 7);
@@ -165,16 +164,16 @@ final class ChangedDirectoryTest {
     try (RunningServer primary = start(old, "repl-diskless-sync", "no");
         RunningServer replica = RunningServer.startedNow()) {
       changeDir(primary, fresh);
-      ask(primary, "SAVE");
+      primary.ask("SAVE");
       changeDir(primary, old);
-      ask(primary, "SET", "a", "1");
-      ask(primary, "CONFIG", "SET", "rdb-key-save-delay", "60000000");
-      ask(replica, "REPLICAOF", "127.0.0.1", "" + primary.port());
+      primary.ask("SET", "a", "1");
+      primary.ask("CONFIG", "SET", "rdb-key-save-delay", "60000000");
+      replica.ask("REPLICAOF", "127.0.0.1", "" + primary.port());
       primary.await("the save begins", () -> primary.node().snapshots.isSaving());
       changeDir(primary, fresh);
-      ask(primary, "CONFIG", "SET", "rdb-key-save-delay", "0");
+      primary.ask("CONFIG", "SET", "rdb-key-save-delay", "0");
       awaitSameOffset(primary, replica);
-      assertThat(ask(replica, "DBSIZE")).isEqualTo(":1\r\n");
+      assertThat(replica.ask("DBSIZE")).isEqualTo(":1\r\n");
     }
   }
 
@@ -183,12 +182,12 @@ final class ChangedDirectoryTest {
     String id;
     String busPort = "" + FreePorts.next();
     try (RunningServer node = start(old, "cluster-enabled", "yes", "cluster-port", busPort)) {
-      id = ask(node, "CLUSTER", "MYID");
+      id = node.ask("CLUSTER", "MYID");
       changeDir(node, fresh);
-      assertThat(ask(node, "CLUSTER", "SAVECONFIG")).isEqualTo(OK);
+      assertThat(node.ask("CLUSTER", "SAVECONFIG")).isEqualTo(OK);
     }
     try (RunningServer node = start(fresh, "cluster-enabled", "yes", "cluster-port", busPort)) {
-      assertThat(ask(node, "CLUSTER", "MYID")).isEqualTo(id);
+      assertThat(node.ask("CLUSTER", "MYID")).isEqualTo(id);
     }
   }
 }

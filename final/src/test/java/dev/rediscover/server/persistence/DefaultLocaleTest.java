@@ -1,7 +1,6 @@
 package dev.rediscover.server.persistence;
 
 import static dev.rediscover.server.testing.DataDirectories.OK;
-import static dev.rediscover.server.testing.DataDirectories.ask;
 import static dev.rediscover.server.testing.DataDirectories.rewrite;
 import static dev.rediscover.server.testing.DataDirectories.start;
 import static dev.rediscover.server.testing.DataDirectories.startWithAof;
@@ -44,16 +43,16 @@ class DefaultLocaleTest {
   void filesAndRepliesAreAscii(String locale) throws IOException {
     Locale.setDefault(Locale.forLanguageTag(locale));
     try (RunningServer server = startWithAof(folder)) {
-      assertThat(ask(server, "SET", "before", "1", "EX", "100000")).isEqualTo(OK);
+      assertThat(server.ask("SET", "before", "1", "EX", "100000")).isEqualTo(OK);
       assertThat(rewrite(server)).isEqualTo("ok");
-      assertThat(ask(server, "SET", "after", "2")).isEqualTo(OK);
-      assertThat(ask(server, "SAVE")).isEqualTo(OK);
+      assertThat(server.ask("SET", "after", "2")).isEqualTo(OK);
+      assertThat(server.ask("SAVE")).isEqualTo(OK);
 
-      assertThat(ask(server, "INFO", "everything"))
+      assertThat(server.ask("INFO", "everything"))
           .containsPattern("cmdstat_set:calls=2,usec=\\d+,usec_per_call=\\d+\\.\\d\\d,")
           .containsPattern("latency_percentiles_usec_set:p50=\\d+\\.\\d{3},")
           .containsPattern("db0:keys=2,expires=1,");
-      assertThat(ask(server, "CONFIG", "GET", "client-output-buffer-limit"))
+      assertThat(server.ask("CONFIG", "GET", "client-output-buffer-limit"))
           .contains("normal 0 0 0 slave 268435456");
     }
     assertThat(read("dump.rdb")).containsPattern("^REDIS\\d{4}");
@@ -89,10 +88,10 @@ class DefaultLocaleTest {
     assertBothFilesLoad(data);
 
     try (RunningServer server = startWithAof(data)) {
-      assertThat(ask(server, "SET", "appended", "3")).isEqualTo(OK);
+      assertThat(server.ask("SET", "appended", "3")).isEqualTo(OK);
     }
     try (RunningServer server = startWithAof(data)) {
-      assertThat(ask(server, "EXISTS", "before", "hash", "after", "appended")).isEqualTo(":4\r\n");
+      assertThat(server.ask("EXISTS", "before", "hash", "after", "appended")).isEqualTo(":4\r\n");
     }
   }
 
@@ -114,8 +113,7 @@ class DefaultLocaleTest {
   private static void assertBothFilesLoad(Path data) {
     for (String appendOnly : new String[] {"no", "yes"}) {
       try (RunningServer server = start(data, "appendonly", appendOnly)) {
-        assertThat(ask(server, "MGET", "before", "after"))
-            .isEqualTo("*2\r\n$1\r\n1\r\n$1\r\n2\r\n");
+        assertThat(server.ask("MGET", "before", "after")).isEqualTo("*2\r\n$1\r\n1\r\n$1\r\n2\r\n");
       }
     }
   }

@@ -1,7 +1,6 @@
 package dev.rediscover.server.persistence;
 
 import static dev.rediscover.server.testing.DataDirectories.OK;
-import static dev.rediscover.server.testing.DataDirectories.ask;
 import static dev.rediscover.server.testing.DataDirectories.assertRecovers;
 import static dev.rediscover.server.testing.DataDirectories.rewrite;
 import static dev.rediscover.server.testing.DataDirectories.serverOn;
@@ -26,24 +25,24 @@ final class DirectoryLockTest {
 
   @TempDir private Path dir;
 
-private void assertProcessIsRefused(String... flags) {
-try (ServerProcess other = ServerProcess.startIn(dir, flags)) {
-assertThatThrownBy(other::port).hasMessageContaining(IN_USE);
-assertThat(other.exitCode()).isEqualTo(1);
-}
-}
+  private void assertProcessIsRefused(String... flags) {
+    try (ServerProcess other = ServerProcess.startIn(dir, flags)) {
+      assertThatThrownBy(other::port).hasMessageContaining(IN_USE);
+      assertThat(other.exitCode()).isEqualTo(1);
+    }
+  }
 
   @Test
   void secondServerOnOneAof_isRefused_inThisJvmAndInAnother() {
     try (RunningServer first = startWithAof(dir)) {
-      ask(first, "SET", "a", "1");
+      first.ask("SET", "a", "1");
       assertThatThrownBy(() -> startWithAof(dir).close()).hasMessageContaining(IN_USE);
       // The refusal within this JVM must not have dropped the operating system's lock.
       assertProcessIsRefused("--appendonly", "yes");
-      ask(first, "SET", "b", "1");
+      first.ask("SET", "b", "1");
     }
     try (RunningServer again = startWithAof(dir)) {
-      assertThat(ask(again, "DBSIZE")).isEqualTo(":2\r\n");
+      assertThat(again.ask("DBSIZE")).isEqualTo(":2\r\n");
     }
   }
 
@@ -51,36 +50,36 @@ assertThat(other.exitCode()).isEqualTo(1);
   void aofOfAnotherServer_isNeitherTurnedOnNorRewritten() {
     try (RunningServer first = startWithAof(dir);
         RunningServer second = start(dir)) {
-      ask(first, "SET", "a", "1");
-      assertThat(ask(second, "CONFIG", "SET", "appendonly", "yes")).startsWith("-ERR");
+      first.ask("SET", "a", "1");
+      assertThat(second.ask("CONFIG", "SET", "appendonly", "yes")).startsWith("-ERR");
       assertThat(second.info("aof_enabled")).isEqualTo("0");
       assertThat(rewrite(second)).isEqualTo("err");
     }
     try (RunningServer again = startWithAof(dir)) {
-      assertThat(ask(again, "DBSIZE")).isEqualTo(":1\r\n");
+      assertThat(again.ask("DBSIZE")).isEqualTo(":1\r\n");
     }
   }
 
   @Test
   void aofThatIsTurnedOnLater_isLocked_untilItIsTurnedOff() {
     try (RunningServer first = start(dir)) {
-      assertThat(ask(first, "CONFIG", "SET", "appendonly", "yes")).isEqualTo(OK);
+      assertThat(first.ask("CONFIG", "SET", "appendonly", "yes")).isEqualTo(OK);
       assertThatThrownBy(() -> startWithAof(dir).close()).hasMessageContaining(IN_USE);
       first.awaitIdle();
-      ask(first, "SET", "a", "1");
-      ask(first, "CONFIG", "SET", "appendonly", "no");
+      first.ask("SET", "a", "1");
+      first.ask("CONFIG", "SET", "appendonly", "no");
       Path lock = dir.resolve("appendonlydir.appendonly.aof.lock");
       first.await("the lock is released", () -> !Files.exists(lock));
       try (RunningServer second = startWithAof(dir)) {
-        assertThat(ask(second, "DBSIZE")).isEqualTo(":1\r\n");
+        assertThat(second.ask("DBSIZE")).isEqualTo(":1\r\n");
         assertThat(rewrite(second)).isEqualTo("ok");
       }
       // The first server must read the manifest again.
-      ask(first, "SET", "b", "1");
+      first.ask("SET", "b", "1");
       assertThat(rewrite(first)).isEqualTo("ok");
     }
     try (RunningServer again = startWithAof(dir)) {
-      assertThat(ask(again, "DBSIZE")).isEqualTo(":2\r\n");
+      assertThat(again.ask("DBSIZE")).isEqualTo(":2\r\n");
     }
   }
 
@@ -98,12 +97,12 @@ assertThat(other.exitCode()).isEqualTo(1);
     Path inner = dir.resolve("appendonlydir");
     String[] inPlace = {"appendonly", "yes", "appenddirname", "."};
     try (RunningServer first = startWithAof(dir)) {
-      ask(first, "SET", "a", "1");
+      first.ask("SET", "a", "1");
       assertThatThrownBy(() -> start(inner, inPlace).close()).hasMessageContaining(IN_USE);
     }
     Path leftByACrash = Files.createFile(dir.resolve("appendonlydir.appendonly.aof.lock"));
     try (RunningServer second = start(inner, inPlace)) {
-      assertThat(ask(second, "DBSIZE")).isEqualTo(":1\r\n");
+      assertThat(second.ask("DBSIZE")).isEqualTo(":1\r\n");
       assertThat(leftByACrash).exists();
       assertThatThrownBy(() -> startWithAof(dir).close()).hasMessageContaining(IN_USE);
       assertProcessIsRefused("--appendonly", "yes");
@@ -123,11 +122,11 @@ assertThat(other.exitCode()).isEqualTo(1);
   void replacement_isRefused_untilTheOldServerHasExited() {
     String[] saving = {"save", "3600 1"};
     try (RunningServer old = start(dir, saving)) {
-      ask(old, "SET", "who", "old");
+      old.ask("SET", "who", "old");
       assertThatThrownBy(() -> start(dir, saving).close())
           .as("before the first save")
           .hasMessageContainingAll(IN_USE, "dbfilename");
-      assertThat(ask(old, "SAVE")).isEqualTo(OK);
+      assertThat(old.ask("SAVE")).isEqualTo(OK);
       assertProcessIsRefused("--save", "3600 1");
     }
     assertThat(dir.toFile().list()).containsExactly("dump.rdb");
@@ -138,11 +137,11 @@ assertThat(other.exitCode()).isEqualTo(1);
   void serverWithoutSavePoints_starts_butCannotSaveToALockedFile() {
     try (RunningServer _ = start(dir, "save", "3600 1");
         RunningServer second = start(dir)) {
-      assertThat(ask(second, "SAVE")).startsWith("-ERR");
-      assertThat(ask(second, "CONFIG", "SET", "save", "3600 1")).contains(IN_USE);
-      assertThat(ask(second, "CONFIG", "SET", "save", "3600 1", "dbfilename", "own.rdb"))
+      assertThat(second.ask("SAVE")).startsWith("-ERR");
+      assertThat(second.ask("CONFIG", "SET", "save", "3600 1")).contains(IN_USE);
+      assertThat(second.ask("CONFIG", "SET", "save", "3600 1", "dbfilename", "own.rdb"))
           .isEqualTo(OK);
-      assertThat(ask(second, "SAVE")).isEqualTo(OK);
+      assertThat(second.ask("SAVE")).isEqualTo(OK);
     }
     assertThat(dir.toFile().list()).containsExactly("own.rdb");
   }
@@ -151,12 +150,12 @@ assertThat(other.exitCode()).isEqualTo(1);
   void configSet_movesTheLock_unlessTheFileIsInUse(@TempDir Path other) {
     try (RunningServer first = start(dir, "save", "3600 1");
         RunningServer second = start(other, "save", "3600 1")) {
-      assertThat(ask(second, "CONFIG", "SET", "dir", dir.toString())).contains(IN_USE);
-      assertThat(ask(first, "CONFIG", "SET", "dir", other.toString())).contains(IN_USE);
+      assertThat(second.ask("CONFIG", "SET", "dir", dir.toString())).contains(IN_USE);
+      assertThat(first.ask("CONFIG", "SET", "dir", other.toString())).contains(IN_USE);
 
-      assertThat(ask(first, "CONFIG", "SET", "dbfilename", "first.rdb")).isEqualTo(OK);
-      assertThat(ask(second, "CONFIG", "SET", "dir", dir.toString())).isEqualTo(OK);
-      assertThat(ask(second, "CONFIG", "SET", "dbfilename", "first.rdb")).contains(IN_USE);
+      assertThat(first.ask("CONFIG", "SET", "dbfilename", "first.rdb")).isEqualTo(OK);
+      assertThat(second.ask("CONFIG", "SET", "dir", dir.toString())).isEqualTo(OK);
+      assertThat(second.ask("CONFIG", "SET", "dbfilename", "first.rdb")).contains(IN_USE);
       assertThat(other).isEmptyDirectory();
     }
   }
@@ -165,8 +164,8 @@ assertThat(other.exitCode()).isEqualTo(1);
   void configSet_toALinkToTheSameDirectory_keepsTheLock(@TempDir Path other) throws IOException {
     Path link = Files.createSymbolicLink(other.resolve("link"), dir);
     try (RunningServer server = start(dir, "save", "3600 1")) {
-      assertThat(ask(server, "CONFIG", "SET", "dir", link.toString())).isEqualTo(OK);
-      assertThat(ask(server, "SAVE")).isEqualTo(OK);
+      assertThat(server.ask("CONFIG", "SET", "dir", link.toString())).isEqualTo(OK);
+      assertThat(server.ask("SAVE")).isEqualTo(OK);
     }
     Files.delete(link);
   }
@@ -175,11 +174,11 @@ assertThat(other.exitCode()).isEqualTo(1);
   void concurrentSavesInOneProcess_useDifferentTemporaryFiles() {
     try (RunningServer first = start(dir, "dbfilename", "a.rdb", "rdb-key-save-delay", "60000000");
         RunningServer second = start(dir, "dbfilename", "b.rdb")) {
-      ask(first, "SET", "who", "first");
-      ask(first, "BGSAVE");
+      first.ask("SET", "who", "first");
+      first.ask("BGSAVE");
       first.onEngine(() -> first.node().diskThread.submit(() -> {}).get());
-      assertThat(ask(second, "SAVE")).isEqualTo(OK);
-      ask(first, "CONFIG", "SET", "rdb-key-save-delay", "0");
+      assertThat(second.ask("SAVE")).isEqualTo(OK);
+      first.ask("CONFIG", "SET", "rdb-key-save-delay", "0");
       first.awaitIdle();
       assertThat(first.info("rdb_last_bgsave_status")).isEqualTo("ok");
     }

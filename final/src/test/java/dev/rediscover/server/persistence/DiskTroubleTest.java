@@ -4,7 +4,7 @@ import static dev.rediscover.server.testing.DataDirectories.assertRecovers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.fixture.Wire;
-import dev.rediscover.server.testing.RunningServer;
+import dev.rediscover.server.testing.RestartFixture;
 import dev.rediscover.server.testing.ShakyDisk;
 import dev.rediscover.simulator.DiskCall;
 import dev.rediscover.simulator.DiskFault;
@@ -15,43 +15,26 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// A disk that is full, fails or is slow, under a server that waits for it once a second: it serves what it
 /// can, says what is wrong, and goes on when it can.
-final class DiskTroubleTest {
+final class DiskTroubleTest extends RestartFixture {
   private static final String MISCONF = "-MISCONF Errors writing to the AOF file: ";
 
-  @TempDir private Path folder;
   private final ShakyDisk disk = new ShakyDisk();
   private final AtomicLong uptime = new AtomicLong(1);
-  private RunningServer server;
-  @AutoClose private Wire wire;
 
   @BeforeEach
-  void start() {
-    server =
-        new RunningServer("dir", folder.toString(), "appendonly", "yes")
-            .on(disk)
-            .upFor(uptime::get)
-            .begun();
-    wire = server.connect();
-  }
-
-  private void restart() {
-    wire.close();
-    server.close();
-    start();
+  void restart() {
+    start(onFolder("appendonly", "yes").on(disk).upFor(uptime::get));
   }
 
   @AfterEach
-  void stop() {
+  void healDisk() {
     disk.faults(DiskFaults.NONE);
     disk.holdSyncs(false);
-    server.close();
   }
 
   private Path log() {

@@ -1,7 +1,6 @@
 package dev.rediscover.server.persistence;
 
 import static dev.rediscover.server.testing.DataDirectories.OK;
-import static dev.rediscover.server.testing.DataDirectories.ask;
 import static dev.rediscover.server.testing.DataDirectories.awaitSameOffset;
 import static dev.rediscover.server.testing.DataDirectories.start;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
@@ -26,14 +25,14 @@ final class FlushAllTest {
   @TempDir private Path dir;
 
   private static void saveAKeyAndStallLaterSaves(RunningServer server) {
-    ask(server, "SET", "flushed", "1");
-    assertThat(ask(server, "SAVE")).isEqualTo(OK);
-    ask(server, "CONFIG", "SET", "rdb-key-save-delay", "600000000");
+    server.ask("SET", "flushed", "1");
+    assertThat(server.ask("SAVE")).isEqualTo(OK);
+    server.ask("CONFIG", "SET", "rdb-key-save-delay", "600000000");
   }
 
   private String keysAfterRestart() {
     try (RunningServer server = start(dir)) {
-      return ask(server, "DBSIZE").strip();
+      return server.ask("DBSIZE").strip();
     }
   }
 
@@ -68,13 +67,13 @@ final class FlushAllTest {
   void replicaSavesToo(@TempDir Path primaryDir) {
     try (RunningServer primary = start(primaryDir, "repl-diskless-sync-delay", "0");
         RunningServer replica = start(dir, "save", SAVE_POINT)) {
-      ask(primary, "SET", "flushed", "1");
-      ask(replica, "REPLICAOF", "127.0.0.1", "" + primary.port());
+      primary.ask("SET", "flushed", "1");
+      replica.ask("REPLICAOF", "127.0.0.1", "" + primary.port());
       awaitSameOffset(primary, replica);
       replica.awaitIdle();
       saveAKeyAndStallLaterSaves(replica);
 
-      ask(primary, "EVAL", "redis.call('FLUSHALL') redis.call('SET', 'later', 1)", "0");
+      primary.ask("EVAL", "redis.call('FLUSHALL') redis.call('SET', 'later', 1)", "0");
       awaitSameOffset(primary, replica);
     }
     assertThat(keysAfterRestart()).isEqualTo(":0");
@@ -90,7 +89,7 @@ final class FlushAllTest {
       saveAKeyAndStallLaterSaves(primary);
       assertThat(Files.readString(dir.resolve("dump.rdb"), ISO_8859_1)).contains("repl-id");
 
-      ask(primary, "FLUSHALL");
+      primary.ask("FLUSHALL");
 
       assertThat(Files.readString(dir.resolve("dump.rdb"), ISO_8859_1)).doesNotContain("repl-id");
     }
@@ -100,7 +99,7 @@ final class FlushAllTest {
   void withoutSavePoints_theFileIsKept() {
     try (RunningServer server = start(dir)) {
       saveAKeyAndStallLaterSaves(server);
-      assertThat(ask(server, "FLUSHALL")).isEqualTo(OK);
+      assertThat(server.ask("FLUSHALL")).isEqualTo(OK);
     }
     assertThat(keysAfterRestart()).isEqualTo(":1");
   }
@@ -108,7 +107,7 @@ final class FlushAllTest {
   @Test
   void replayFromTheAof_leavesTheFileAlone() {
     try (RunningServer server = start(dir, "appendonly", "yes")) {
-      ask(server, "FLUSHALL");
+      server.ask("FLUSHALL");
       saveAKeyAndStallLaterSaves(server);
     }
     start(dir, "appendonly", "yes", "save", SAVE_POINT).close();

@@ -1,6 +1,5 @@
 package dev.rediscover.server.persistence;
 
-import static dev.rediscover.server.testing.DataDirectories.ask;
 import static dev.rediscover.server.testing.DataDirectories.assertRecovers;
 import static dev.rediscover.server.testing.DataDirectories.serverOn;
 import static dev.rediscover.server.testing.DataDirectories.start;
@@ -35,8 +34,8 @@ final class PortFileMigrationTest {
   /// Writes an RDB file with the key `who`, and with this modification time.
   private void save(String file, String who, long second) throws IOException {
     try (RunningServer server = start(dir, "dbfilename", "new.rdb")) {
-      ask(server, "SET", "who", who);
-      ask(server, "SAVE");
+      server.ask("SET", "who", who);
+      server.ask("SAVE");
     }
     Files.deleteIfExists(dir.resolve(file));
     Files.move(dir.resolve("new.rdb"), dir.resolve(file));

@@ -1,6 +1,5 @@
 package dev.rediscover.server.persistence;
 
-import static dev.rediscover.server.testing.DataDirectories.ask;
 import static dev.rediscover.server.testing.DataDirectories.assertRecovers;
 import static dev.rediscover.server.testing.DataDirectories.serverOn;
 import static dev.rediscover.server.testing.DataDirectories.start;
@@ -21,7 +20,7 @@ final class RecoveryAofGuardTest {
   @Test
   void start_isRefused_untilItLoadsTheRecoveryAof(@TempDir Path dir) {
     try (RunningServer crashed = start(dir, RECOVERY)) {
-      ask(crashed, "SET", "key", "value");
+      crashed.ask("SET", "key", "value");
     }
 
     assertThatThrownBy(() -> start(dir).close())

@@ -1,6 +1,5 @@
 package dev.rediscover.server.persistence;
 
-import static dev.rediscover.server.testing.DataDirectories.ask;
 import static dev.rediscover.server.testing.DataDirectories.assertRecovers;
 import static dev.rediscover.server.testing.DataDirectories.awaitSameOffset;
 import static dev.rediscover.server.testing.DataDirectories.serverOn;
@@ -18,8 +17,8 @@ final class ResyncSaveTest {
   void replicaOfAnIdlePrimary_savesAtItsSavePoint(@TempDir Path dir) {
     try (var primary = RunningServer.started("repl-diskless-sync-delay", "0");
         var replica = RunningServer.started("dir", dir.toString(), "save", "60 1")) {
-      ask(primary, "SET", "key", "value");
-      ask(replica, "REPLICAOF", "127.0.0.1", "" + primary.port());
+      primary.ask("SET", "key", "value");
+      replica.ask("REPLICAOF", "127.0.0.1", "" + primary.port());
       awaitSameOffset(primary, replica);
 
       replica.clock().advance(61_000);

@@ -1,7 +1,6 @@
 package dev.rediscover.server.persistence;
 
 import static dev.rediscover.server.testing.DataDirectories.OK;
-import static dev.rediscover.server.testing.DataDirectories.ask;
 import static dev.rediscover.server.testing.DataDirectories.start;
 import static dev.rediscover.server.testing.DataDirectories.startWithAof;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -41,8 +40,8 @@ final class SharedDataDirectoryTest {
 
   private void add(int port, int amount, int expected) throws IOException {
     try (RunningServer server = serve(port)) {
-      assertThat(ask(server, "INCRBY", "n", "" + amount)).isEqualTo(":" + expected + "\r\n");
-      assertThat(ask(server, "SAVE")).isEqualTo(OK);
+      assertThat(server.ask("INCRBY", "n", "" + amount)).isEqualTo(":" + expected + "\r\n");
+      assertThat(server.ask("SAVE")).isEqualTo(OK);
     }
   }
 
@@ -62,8 +61,8 @@ final class SharedDataDirectoryTest {
   @Test
   void dataWithoutAnOwner_isFoundOnEveryPort_andStaysWithTheDefaultPort() throws IOException {
     try (RunningServer earlier = startWithAof(data)) {
-      ask(earlier, "SET", "n", "100");
-      ask(earlier, "SAVE");
+      earlier.ask("SET", "n", "100");
+      earlier.ask("SAVE");
     }
     byte[] saved = Files.readAllBytes(data.resolve("dump.rdb"));
     add(6380, 10, 110);

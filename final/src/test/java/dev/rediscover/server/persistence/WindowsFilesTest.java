@@ -1,7 +1,6 @@
 package dev.rediscover.server.persistence;
 
 import static dev.rediscover.server.testing.DataDirectories.OK;
-import static dev.rediscover.server.testing.DataDirectories.ask;
 import static dev.rediscover.server.testing.DataDirectories.rewrite;
 import static dev.rediscover.server.testing.DataDirectories.serverOn;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -47,8 +46,8 @@ final class WindowsFilesTest {
       try (RunningServer server =
           serverOn(dir, "appendonly", "yes", "aof-use-rdb-preamble", preamble).on(disk).begun()) {
         for (int i = 1; i <= 2; i++) {
-          assertThat(ask(server, "INCR", "n")).isEqualTo(":" + (2 * round + i) + "\r\n");
-          assertThat(ask(server, "DEBUG", "RELOAD")).isEqualTo(OK);
+          assertThat(server.ask("INCR", "n")).isEqualTo(":" + (2 * round + i) + "\r\n");
+          assertThat(server.ask("DEBUG", "RELOAD")).isEqualTo(OK);
           assertThat(rewrite(server)).isEqualTo("ok");
         }
       }
@@ -67,12 +66,12 @@ final class WindowsFilesTest {
   @Test
   void backgroundSave_waitsWhileAReplicaReadsTheFile() {
     try (RunningServer server = serverOn(dir, "rdbcompression", "no").on(disk).begun()) {
-      ask(server, "SETRANGE", "large", "30000000", "x");
+      server.ask("SETRANGE", "large", "30000000", "x");
       try (Wire replica = server.connect()) {
         replica.sendCommand("SYNC").readUntil("$");
-        ask(server, "CONFIG", "SET", "save", "1 1");
-        ask(server, "DEL", "large");
-        assertThat(ask(server, "BGSAVE")).contains("already in progress");
+        server.ask("CONFIG", "SET", "save", "1 1");
+        server.ask("DEL", "large");
+        assertThat(server.ask("BGSAVE")).contains("already in progress");
       }
       server.await("the save ends", () -> dir.resolve("dump.rdb").toFile().length() < 1000);
       assertThat(server.info("rdb_last_bgsave_status")).isEqualTo("ok");

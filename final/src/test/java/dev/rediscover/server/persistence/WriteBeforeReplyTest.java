@@ -2,40 +2,29 @@ package dev.rediscover.server.persistence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.persistence.DataFile;
-import dev.rediscover.server.testing.RunningServer;
+import dev.rediscover.server.testing.RestartFixture;
 import dev.rediscover.server.testing.ShakyDisk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Under `everysec` and `no`, a write is in the file before its reply leaves.
-final class WriteBeforeReplyTest {
-  @TempDir private Path folder;
+final class WriteBeforeReplyTest extends RestartFixture {
   private final ShakyDisk disk = new ShakyDisk();
   private final AtomicLong uptime = new AtomicLong(1);
-  private RunningServer server;
 
-  private Wire start(String policy) {
-    server =
-        new RunningServer("dir", folder.toString(), "appendonly", "yes", "appendfsync", policy)
-            .on(disk)
-            .upFor(uptime::get)
-            .begun();
-    return server.connect();
+  private void startWith(String policy) {
+    start(onFolder("appendonly", "yes", "appendfsync", policy).on(disk).upFor(uptime::get));
   }
 
   @AfterEach
-  void stop() {
+  void healDisk() {
     disk.holdSyncs(false);
-    server.close();
   }
 
   private String file() throws IOException {
@@ -50,50 +39,47 @@ final class WriteBeforeReplyTest {
   @ParameterizedTest
   @ValueSource(strings = {"everysec", "no"})
   void reply_followsTheWrite_evenIfLargeRepliesAreSentEarly(String policy) throws IOException {
-    try (Wire wire = start(policy)) {
-      for (int i = 0; i < 50; i++) {
-        wire.ask("SET", "key" + i, "v");
-        assertThat(file()).contains("key" + i);
-      }
-      wire.ask("SETRANGE", "large", "1000000", "x");
-      wire.send("SET last v\r\n" + "GET large\r\n".repeat(10));
-      assertThat(wire.readLine()).isEqualTo("+OK\r\n");
-      assertThat(file()).contains("last");
+    startWith(policy);
+    for (int i = 0; i < 50; i++) {
+      wire.ask("SET", "key" + i, "v");
+      assertThat(file()).contains("key" + i);
     }
+    wire.ask("SETRANGE", "large", "1000000", "x");
+    wire.send("SET last v\r\n" + "GET large\r\n".repeat(10));
+    assertThat(wire.readLine()).isEqualTo("+OK\r\n");
+    assertThat(file()).contains("last");
   }
 
   @Test
   void stalledFsync_delaysNeitherTheWriteNorItsReply() throws Exception {
-    try (Wire wire = start("everysec")) {
-      disk.holdSyncs(true);
-      wire.ask("SET", "first", "v");
-      disk.awaitHeldSync();
-      assertThat(wire.ask("SET", "second", "v")).isEqualTo("+OK\r\n");
-      assertThat(file()).contains("second");
+    startWith("everysec");
+    disk.holdSyncs(true);
+    wire.ask("SET", "first", "v");
+    disk.awaitHeldSync();
+    assertThat(wire.ask("SET", "second", "v")).isEqualTo("+OK\r\n");
+    assertThat(file()).contains("second");
 
-      disk.holdSyncs(false);
-      server.awaitIdle();
-      assertThat(wire.ask("WAITAOF", "0", "0", "0"))
-          .as("whether the fsync covers a later write")
-          .isEqualTo("*2\r\n:0\r\n:0\r\n");
-    }
+    disk.holdSyncs(false);
+    server.awaitIdle();
+    assertThat(wire.ask("WAITAOF", "0", "0", "0"))
+        .as("whether the fsync covers a later write")
+        .isEqualTo("*2\r\n:0\r\n:0\r\n");
   }
 
   @Test
   void writesDuringEveryFsync_stillGetAChecksum() throws Exception {
-    try (Wire wire = start("everysec")) {
-      for (int second = 0; second < 10; second++) {
-        assertThat(file()).as("a checksum of bytes that are not durable").doesNotContain("#SUM");
-        disk.holdSyncs(true);
-        uptime.addAndGet(1000);
-        wire.ask("INCR", "counter");
-        disk.awaitHeldSync();
-        wire.ask("INCR", "counter");
-        disk.holdSyncs(false);
-        server.awaitIdle();
-      }
+    startWith("everysec");
+    for (int second = 0; second < 10; second++) {
+      assertThat(file()).as("a checksum of bytes that are not durable").doesNotContain("#SUM");
+      disk.holdSyncs(true);
+      uptime.addAndGet(1000);
       wire.ask("INCR", "counter");
-      assertThat(file()).contains("#SUM");
+      disk.awaitHeldSync();
+      wire.ask("INCR", "counter");
+      disk.holdSyncs(false);
+      server.awaitIdle();
     }
+    wire.ask("INCR", "counter");
+    assertThat(file()).contains("#SUM");
   }
 }

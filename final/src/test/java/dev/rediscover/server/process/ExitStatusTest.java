@@ -1,6 +1,5 @@
 package dev.rediscover.server.process;
 
-import static dev.rediscover.server.testing.DataDirectories.ask;
 import static dev.rediscover.server.testing.DataDirectories.assertRecovers;
 import static dev.rediscover.server.testing.DataDirectories.serverOn;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -33,10 +32,10 @@ final class ExitStatusTest {
     process = ServerProcess.begin(command);
   }
 
-private int exitStatus() {
-Poll.until("the server exits", () -> !process.process().isAlive());
-return process.exitCode();
-}
+  private int exitStatus() {
+    Poll.until("the server exits", () -> !process.process().isAlive());
+    return process.exitCode();
+  }
 
   @ParameterizedTest
   @ValueSource(strings = {"exit", "error"})
@@ -78,7 +77,7 @@ return process.exitCode();
     assertThat(exitStatus()).isEqualTo(1);
     assertThat(folder.resolve("dump.rdb")).hasBinaryContent(saved);
     try (RunningServer larger = serverOn(folder).begun()) {
-      assertThat(ask(larger, "DBSIZE")).isEqualTo(":40\r\n");
+      assertThat(larger.ask("DBSIZE")).isEqualTo(":40\r\n");
     }
   }
 }

@@ -1,6 +1,5 @@
 package dev.rediscover.server.process;
 
-import static dev.rediscover.server.testing.DataDirectories.ask;
 import static dev.rediscover.server.testing.DataDirectories.assertRecovers;
 import static dev.rediscover.server.testing.DataDirectories.serverOn;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -83,7 +82,7 @@ final class FullHeapExitTest {
     assertThat(outputOfFailure(G1, Main.class, "--appendonly", appendonly)).contains(ADVICE);
     assertThat(file).hasBinaryContent(saved);
     try (RunningServer larger = serverOn(folder, "appendonly", appendonly).begun()) {
-      assertThat(ask(larger, "DBSIZE")).isEqualTo(":10000\r\n");
+      assertThat(larger.ask("DBSIZE")).isEqualTo(":10000\r\n");
     }
   }
 
@@ -98,7 +97,7 @@ final class FullHeapExitTest {
       try (RunningServer larger =
           serverOn(folder, "replicaof", address, "dbfilename", "r.rdb").begun()) {
         Poll.eventually(
-            "the replica has all keys", () -> ask(larger, "DBSIZE").equals(":10000\r\n"));
+            "the replica has all keys", () -> larger.ask("DBSIZE").equals(":10000\r\n"));
       }
     }
   }

@@ -1,6 +1,5 @@
 package dev.rediscover.server.replication;
 
-import static dev.rediscover.server.testing.DataDirectories.ask;
 import static dev.rediscover.server.testing.DataDirectories.assertRecovers;
 import static dev.rediscover.server.testing.DataDirectories.serverOn;
 import static dev.rediscover.server.testing.FakePrimary.rdb;
@@ -59,7 +58,7 @@ final class FailedWriteTest {
   }
 
   private static void follow(RunningServer replica, int port) {
-    ask(replica, "REPLICAOF", "127.0.0.1", "" + port);
+    replica.ask("REPLICAOF", "127.0.0.1", "" + port);
     Poll.until("the link is up", () -> replica.info("master_link_status").equals("up"));
   }
 
@@ -92,7 +91,7 @@ final class FailedWriteTest {
           .allMatch(ack -> Long.parseLong(ack.group(1)) <= applied);
       assertThat(primary.accept()).startsWith("PSYNC ").doesNotContain(FakePrimary.ID);
       assertThat(log.warnings().getFirst()).containsPattern("full resync.*: -?(ERR|WRONGTYPE) ");
-      assertThat(ask(replica, "DBSIZE")).isEqualTo(":2\r\n");
+      assertThat(replica.ask("DBSIZE")).isEqualTo(":2\r\n");
     }
     assertRecovers(serverOn(folder, "appendonly", "yes"), Map.of("text", "v", "before", "1"));
   }
@@ -107,14 +106,14 @@ final class FailedWriteTest {
       primary.send("MULTI", "SET k " + "v".repeat(bytes), "BITOP DIFF d k k", "EXEC");
       primary.readToEnd();
       assertThat(primary.accept()).doesNotContain(FakePrimary.ID);
-      assertThat(ask(replica, "STRLEN", "k")).startsWith("-MASTERDOWN");
+      assertThat(replica.ask("STRLEN", "k")).startsWith("-MASTERDOWN");
       assertThat(replica.info("slave_repl_offset")).isEqualTo("" + FakePrimary.OFFSET);
 
       primary.sendSnapshot(rdb(record("k", "v") + record("d", "")));
       primary.readCommand();
       primary.hangUp();
       primary.accept();
-      assertThat(ask(replica, "EXISTS", "k", "d")).isEqualTo(":2\r\n");
+      assertThat(replica.ask("EXISTS", "k", "d")).isEqualTo(":2\r\n");
     }
   }
 
@@ -146,16 +145,16 @@ final class FailedWriteTest {
         RunningServer replica = replica("no");
         Wire wire = primary.connect()) {
       follow(replica, primary.port());
-      ask(replica, "CONFIG", "SET", "replica-read-only", "no");
-      ask(replica, "MSET", "own", "v", "shared", "v", "list", "v");
+      replica.ask("CONFIG", "SET", "replica-read-only", "no");
+      replica.ask("MSET", "own", "v", "shared", "v", "list", "v");
       wire.ask("SET", "shared", "w");
       assertThat(wire.ask("WAIT", "1", "0")).isEqualTo(":1\r\n");
-      assertThat(ask(replica, "EXISTS", "own")).isEqualTo(":1\r\n");
+      assertThat(replica.ask("EXISTS", "own")).isEqualTo(":1\r\n");
 
       for (int length = 1; length <= 2; length++) {
         wire.ask("RPUSH", "list", "element");
         assertThat(wire.ask("WAIT", "1", "0")).isEqualTo(":1\r\n");
-        assertThat(ask(replica, "LLEN", "list")).isEqualTo(":" + length + "\r\n");
+        assertThat(replica.ask("LLEN", "list")).isEqualTo(":" + length + "\r\n");
       }
       assertThat(primary.info("sync_full")).isEqualTo("2");
     }
@@ -173,12 +172,12 @@ final class FailedWriteTest {
 
       assertThat(wire.ask("BITOP", "DIFF", "d", "a", "b")).isEqualTo(":1\r\n");
       assertThat(wire.ask("WAIT", "1", "0")).isEqualTo(":1\r\n");
-      assertThat(ask(replica, "GET", "d")).isEqualTo(wire.ask("GET", "d"));
+      assertThat(replica.ask("GET", "d")).isEqualTo(wire.ask("GET", "d"));
 
       assertThat(wire.ask("XADD", "s", "KEEPREF", "1-1", "f", "v")).endsWith("1-1\r\n");
       assertThat(wire.ask("WAITAOF", "0", "1", "0")).endsWith(":1\r\n");
-      assertThat(ask(replica, "XLEN", "s")).isEqualTo(":1\r\n");
-      Poll.until("the last has both", () -> ask(last, "EXISTS", "d", "s").equals(":2\r\n"));
+      assertThat(replica.ask("XLEN", "s")).isEqualTo(":1\r\n");
+      Poll.until("the last has both", () -> last.ask("EXISTS", "d", "s").equals(":2\r\n"));
     }
   }
 

@@ -1,6 +1,5 @@
 package dev.rediscover.server.replication;
 
-import static dev.rediscover.server.testing.DataDirectories.ask;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.connection.Client;
@@ -91,7 +90,7 @@ final class ReplicasFirstTest {
   void inTheMiddleOfABatch() {
     start(1);
     primary.addCommand("STOP", (_, _) -> resumed.join());
-    ask(primary, "SETRANGE", "large", "2000000", "x");
+    primary.ask("SETRANGE", "large", "2000000", "x");
     wire.send("SET k written\r\nGET large\r\nSTOP now\r\n");
     assertRepliedAndReplicated();
   }

@@ -27,10 +27,6 @@ public final class DataDirectories {
     return start(dir, "appendonly", "yes", "appendfsync", "always");
   }
 
-  public static String ask(RunningServer server, String... command) {
-    return server.ask(command);
-  }
-
   /// Starts a stopped server, and expects exactly these strings. It then writes and restarts once
   /// more, because a faulty recovery can leave files that lose later writes.
   public static void assertRecovers(RunningServer stopped, Map<String, String> strings) {

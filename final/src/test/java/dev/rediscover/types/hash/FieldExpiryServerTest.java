@@ -1,6 +1,5 @@
 package dev.rediscover.types.hash;
 
-import static dev.rediscover.server.testing.DataDirectories.ask;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.fixture.Poll;
@@ -31,7 +30,7 @@ final class FieldExpiryServerTest {
   @TempDir private Path folder;
 
   private static List<String> values(RunningServer server, String command) {
-    return RespValues.of(ask(server, command.split(" ")));
+    return RespValues.of(server.ask(command.split(" ")));
   }
 
   private static List<String> values(Wire wire, String command) {
@@ -141,7 +140,7 @@ final class FieldExpiryServerTest {
         values(server, "HPEXPIRE h" + value + " 10 FIELDS 2 a d");
       }
       assertThat(DataDirectories.rewrite(server)).isEqualTo("ok");
-      ask(server, "EVAL", "return redis.call('HEXPIRE', KEYS[1], 5, 'FIELDS', 1, 'b')", "1", "h1");
+      server.ask("EVAL", "return redis.call('HEXPIRE', KEYS[1], 5, 'FIELDS', 1, 'b')", "1", "h1");
       values(server, "HINCRBYFLOAT h1 b 0.5");
       values(server, "HPERSIST h1 FIELDS 1 a");
       digest = values(server, "DEBUG DIGEST");
@@ -196,7 +195,7 @@ final class FieldExpiryServerTest {
     try (RunningServer source = RunningServer.started();
         RunningServer target = RunningServer.started()) {
       Stream<String> pairs = IntStream.range(0, 2 * fields).mapToObj(Integer::toString);
-      ask(source, Stream.concat(Stream.of("HSET", "h"), pairs).toArray(String[]::new));
+      source.ask(Stream.concat(Stream.of("HSET", "h"), pairs).toArray(String[]::new));
       values(source, "HPEXPIRE h 10 FIELDS 1 2");
       List<String> digest = values(source, "DEBUG DIGEST");
       values(source, "MIGRATE 127.0.0.1 " + target.port() + " h 0 60000");
@@ -221,7 +220,7 @@ final class FieldExpiryServerTest {
       values(source, "HSETEX d PXAT " + FAR + " FIELDS 1 f v");
       String targetId = ClusterFolder.id(target.port());
       values(source, "CLUSTER MIGRATESLOTS SLOTSRANGE 11298 11298 NODE " + targetId);
-      Poll.until("the slot moves", () -> ask(target, "EXISTS", "d").equals(":1\r\n"));
+      Poll.until("the slot moves", () -> target.ask("EXISTS", "d").equals(":1\r\n"));
       assertThat(values(target, "HPEXPIRETIME d FIELDS 1 f")).containsExactly(FAR);
 
       // The test now plays a source whose writes arrive after their deadline. `a` is in slot 15495.
