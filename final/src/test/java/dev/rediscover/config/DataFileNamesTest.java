@@ -3,7 +3,6 @@ package dev.rediscover.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.RunningServer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -33,15 +32,9 @@ final class DataFileNamesTest {
   @Test
   void unusedNamesMayBeEmpty_butConfigSetRefusesAnEmptyRdbName() {
     try (RunningServer server =
-            RunningServer.startedNow(
-                "enable-protected-configs",
-                "yes",
-                "appendfilename",
-                "",
-                "cluster-config-file",
-                "");
-        Wire wire = server.connect()) {
-      assertThat(wire.ask("CONFIG", "SET", "dbfilename", ""))
+        RunningServer.startedNow(
+            "enable-protected-configs", "yes", "appendfilename", "", "cluster-config-file", "")) {
+      assertThat(server.ask("CONFIG", "SET", "dbfilename", ""))
           .startsWith("-ERR")
           .contains("'dbfilename'", "can't be empty");
     }

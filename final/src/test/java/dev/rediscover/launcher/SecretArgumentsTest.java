@@ -10,6 +10,7 @@ import dev.rediscover.config.SecretArguments;
 import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.FileTrees;
 import dev.rediscover.server.testing.FreePorts;
+import dev.rediscover.server.testing.Replies;
 import dev.rediscover.server.testing.ServerBuild;
 import dev.rediscover.server.testing.ServerProcess;
 import java.io.IOException;
@@ -142,9 +143,7 @@ final class SecretArgumentsTest {
       assertThat(commandLine(playground.pid())).contains("--cluster 1").doesNotContain(MARK);
       long node = playground.children().findFirst().orElseThrow().pid();
       assertThat(commandLine(node)).contains("--masterauth").doesNotContain(MARK);
-      try (Wire wire = Wire.to(port)) {
-        assertThat(wire.ask("AUTH", MARK)).isEqualTo("+OK\r\n");
-      }
+      assertThat(Replies.ask(port, "AUTH", MARK)).isEqualTo("+OK\r\n");
     } finally {
       playground.destroy();
       playground.onExit().join();

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.fixture.ReservedPorts;
-import dev.rediscover.lessons.fixture.Wire;
+import dev.rediscover.server.testing.Replies;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.BindException;
@@ -67,10 +67,8 @@ class LabPortsTest {
     occupy(7002);
     int port = fallbackPort(start(SlotCluster.class));
 
-    try (Wire first = Wire.to(port)) {
-      assertThat(first.ask("GET", "foo"))
-          .isEqualTo("-MOVED 12182 127.0.0.1:" + (port + 2) + "\r\n");
-    }
+    assertThat(Replies.ask(port, "GET", "foo"))
+        .isEqualTo("-MOVED 12182 127.0.0.1:" + (port + 2) + "\r\n");
   }
 
   @Test

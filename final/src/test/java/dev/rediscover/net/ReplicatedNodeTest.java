@@ -7,6 +7,7 @@ import dev.rediscover.lessons.fixture.RealRedis;
 import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.persistence.FsyncPolicy;
 import dev.rediscover.persistence.RdbBase;
+import dev.rediscover.server.testing.Replies;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -71,9 +72,7 @@ final class ReplicatedNodeTest {
   }
 
   private static String ask(int port, String command) {
-    try (Wire wire = Wire.to(port)) {
-      return wire.ask(command.split(" "));
-    }
+    return Replies.ask(port, command.split(" "));
   }
 
   private static void follow(int port, int primary) {

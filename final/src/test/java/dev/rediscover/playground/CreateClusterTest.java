@@ -3,7 +3,6 @@ package dev.rediscover.playground;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.web.NodeClient.Credentials;
@@ -42,9 +41,7 @@ class CreateClusterTest {
   }
 
   private String ask(int node, String command) {
-    try (Wire wire = nodes.get(node).connect()) {
-      return wire.ask(command.split(" "));
-    }
+    return nodes.get(node).ask(command.split(" "));
   }
 
   private void create(int replicas) throws IOException {

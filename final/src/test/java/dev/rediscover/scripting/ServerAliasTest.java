@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.lessons.fixture.RealRedis;
 import dev.rediscover.lessons.fixture.RealRedis.Release;
 import dev.rediscover.lessons.fixture.Wire;
+import dev.rediscover.server.testing.Replies;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.SameReplies;
 import org.junit.jupiter.api.Test;
@@ -22,9 +23,7 @@ final class ServerAliasTest {
   void scriptsAndFunctions_matchValkey() {
     try (RealRedis valkey = RealRedis.started(Release.VALKEY)) {
       for (int port : new int[] {valkey.port(), ours.port()}) {
-        try (Wire wire = Wire.to(port)) {
-          assertThat(wire.ask("FUNCTION", "LOAD", LIBRARY)).isEqualTo("$8\r\ncounters\r\n");
-        }
+        assertThat(Replies.ask(port, "FUNCTION", "LOAD", LIBRARY)).isEqualTo("$8\r\ncounters\r\n");
       }
       SameReplies.assertSame(
           ours.port(),

@@ -5,6 +5,7 @@ import static dev.rediscover.lessons.fixture.RealRedis.freePort;
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.ClusterFolder;
+import dev.rediscover.server.testing.Replies;
 import dev.rediscover.server.testing.RespValues;
 import dev.rediscover.server.testing.ServerProcess;
 import dev.rediscover.server.testing.faults.ClusterProcesses;
@@ -79,17 +80,15 @@ final class MoveKillRounds implements AutoCloseable {
 
   private void start(int node) throws IOException {
     Path dir = Files.createDirectories(folder.resolve("" + node));
-List<String> flags = ClusterProcesses.flags(dir, ports[node], busPorts[node], 3000);
-flags.addAll(List.of("--appendonly", "yes", "--appendfsync", "always"));
-flags.addAll(List.of("--enable-debug-command", "yes"));
-nodes[node] = ServerProcess.start(flags.toArray(String[]::new));
+    List<String> flags = ClusterProcesses.flags(dir, ports[node], busPorts[node], 3000);
+    flags.addAll(List.of("--appendonly", "yes", "--appendfsync", "always"));
+    flags.addAll(List.of("--enable-debug-command", "yes"));
+    nodes[node] = ServerProcess.start(flags.toArray(String[]::new));
     nodes[node].port();
   }
 
   private String ask(int node, String... words) {
-    try (Wire wire = Wire.to(ports[node])) {
-      return wire.ask(words);
-    }
+    return Replies.ask(ports[node], words);
   }
 
   /// For whoever looks why a round does not end.

@@ -2,8 +2,8 @@ package dev.rediscover.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.DataDirectories;
+import dev.rediscover.server.testing.Replies;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.ShakyDisk;
 import dev.rediscover.simulator.PowerLoss;
@@ -42,7 +42,7 @@ final class PowerRounds extends CrashRounds {
   @Override
   void start() {
     String[] aof = {"appendonly", "yes", "appendfsync", policy, "auto-aof-rewrite-min-size", "4kb"};
-server = DataDirectories.serverOn(folder, aof).on(disk).begun();
+    server = DataDirectories.serverOn(folder, aof).on(disk).begun();
   }
 
   @Override
@@ -74,10 +74,8 @@ server = DataDirectories.serverOn(folder, aof).on(disk).begun();
   /// An ordinary round is too short to break the promise of `everysec`. This one outlasts it, and
   /// has no AOF rewrites, because they would hide a missing fsync.
   private void longRound() throws InterruptedException {
-    try (Wire wire = Wire.to(port())) {
-      assertThat(wire.ask("CONFIG", "SET", "auto-aof-rewrite-percentage", "0"))
-          .isEqualTo("+OK\r\n");
-    }
+    assertThat(Replies.ask(port(), "CONFIG", "SET", "auto-aof-rewrite-percentage", "0"))
+        .isEqualTo("+OK\r\n");
     round(Duration.ofMillis(2 * EVERYSEC_MILLIS + random.nextInt(1000)));
   }
 

@@ -153,20 +153,18 @@ final class DeadlineAfterWriteTest {
   }
 
   @Test
-  void everyWrite_isAmongTheRows() {
+  void everyWrite_isAmongTheRows(Wire wire) {
     Set<String> named =
         Stream.concat(changes(), replacements())
             .map(row -> row.write.split(" ")[0].toLowerCase(Locale.ROOT))
             .collect(Collectors.toCollection(TreeSet::new));
     named.addAll(OTHERS);
-    try (Wire wire = OURS.connect()) {
-      List<String> writes = new ArrayList<>();
-      Pattern.compile("\r\n([a-z]+)\r\n")
-          .matcher(wire.ask("COMMAND", "LIST", "FILTERBY", "ACLCAT", "write"))
-          .results()
-          .map((MatchResult found) -> found.group(1))
-          .forEach(writes::add);
-      assertThat(writes).contains("rpush", "zadd").allMatch(named::contains, "has a row above");
-    }
+    List<String> writes = new ArrayList<>();
+    Pattern.compile("\r\n([a-z]+)\r\n")
+        .matcher(wire.ask("COMMAND", "LIST", "FILTERBY", "ACLCAT", "write"))
+        .results()
+        .map((MatchResult found) -> found.group(1))
+        .forEach(writes::add);
+    assertThat(writes).contains("rpush", "zadd").allMatch(named::contains, "has a row above");
   }
 }

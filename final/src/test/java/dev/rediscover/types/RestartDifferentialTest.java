@@ -140,9 +140,8 @@ final class RestartDifferentialTest {
     }
     assertThat(folder.resolve("appendonlydir/appendonly.aof.2.base.aof")).isNotEmptyFile();
     // The two reckon a digest in different ways, so what ours has loaded goes to a real one again.
-    try (RunningServer server = RunningServer.startedNow("dir", "" + folder, "appendonly", "yes");
-        Wire wire = server.connect()) {
-      assertThat(wire.ask("SAVE")).isEqualTo("+OK\r\n");
+    try (RunningServer server = RunningServer.startedNow("dir", "" + folder, "appendonly", "yes")) {
+      assertThat(server.ask("SAVE")).isEqualTo("+OK\r\n");
     }
     try (RealRedis real = RealRedis.started("--enable-debug-command", "yes", "--dir", "" + folder);
         Wire wire = Wire.to(real.port())) {

@@ -161,9 +161,7 @@ final class ConnectionTest {
       String shown = error.replace("\\r", " ");
       assertThat(wire.readToEnd()).isEqualTo("-ERR Protocol error: " + shown + "\r\n");
     }
-    try (Wire wire = server.connect()) {
-      assertThat(wire.ask("EXISTS", "behind")).isEqualTo(":0\r\n");
-    }
+    assertThat(server.ask("EXISTS", "behind")).isEqualTo(":0\r\n");
   }
 
   @Test
@@ -193,9 +191,7 @@ final class ConnectionTest {
       wire.send("DEL q\r\nQUIT\r\nSET q v\r\n");
       assertThat(wire.readToEnd()).endsWith("+OK\r\n").doesNotContain("+OK\r\n+OK");
     }
-    try (Wire wire = server.connect()) {
-      assertThat(wire.ask("EXISTS", "q")).isEqualTo(":0\r\n");
-    }
+    assertThat(server.ask("EXISTS", "q")).isEqualTo(":0\r\n");
   }
 
   @Test
@@ -256,10 +252,9 @@ final class ConnectionTest {
   void hello_tellsThatANodeIsInACluster(@TempDir Path folder) {
     String port = "" + FreePorts.next();
     try (RunningServer node =
-            RunningServer.started(
-                "cluster-enabled", "yes", "cluster-port", port, "dir", folder.toString());
-        Wire wire = node.connect()) {
-      assertThat(wire.ask("HELLO")).contains("$4\r\nmode\r\n$7\r\ncluster\r\n");
+        RunningServer.started(
+            "cluster-enabled", "yes", "cluster-port", port, "dir", folder.toString())) {
+      assertThat(node.ask("HELLO")).contains("$4\r\nmode\r\n$7\r\ncluster\r\n");
     }
   }
 

@@ -230,9 +230,7 @@ final class HostileClientTest {
       // The first two arrays are an error already.
       wire.flood("*1\r\n".repeat(100_000));
     }
-    try (Wire wire = server.connect()) {
-      assertThat(wire.ask("PING")).isEqualTo("+PONG\r\n");
-    }
+    assertThat(server.ask("PING")).isEqualTo("+PONG\r\n");
   }
 
   @ParameterizedTest

@@ -161,14 +161,12 @@ final class LargeReplyTest {
   }
 
   @Test
-  void aClientThatWaited_isClosed_ifItsElementIsAboveTheLimit() {
+  void aClientThatWaited_isClosed_ifItsElementIsAboveTheLimit(Wire waiting) {
     wire.ask("CONFIG", "SET", "client-output-buffer-limit", "normal 1mb 0 0");
-    try (Wire waiting = server.connect()) {
-      waiting.sendCommand("BLPOP", "list", "0");
-      server.await("it waits", this::waits);
-      wire.ask("RPUSH", "list", "v".repeat(3 * MEBI));
-      assertThat(waiting.readToEnd()).isEmpty();
-    }
+    waiting.sendCommand("BLPOP", "list", "0");
+    server.await("it waits", this::waits);
+    wire.ask("RPUSH", "list", "v".repeat(3 * MEBI));
+    assertThat(waiting.readToEnd()).isEmpty();
     assertThat(wire.ask("LLEN", "list")).isEqualTo(":0\r\n");
   }
 
@@ -209,18 +207,16 @@ final class LargeReplyTest {
   }
 
   @Test
-  void aboveTheHardLimit_theTransactionRunsToItsEnd_andTheClientGetsNothing() {
+  void aboveTheHardLimit_theTransactionRunsToItsEnd_andTheClientGetsNothing(Wire greedy) {
     String[] mget = mget();
     wire.ask("CONFIG", "SET", "client-output-buffer-limit", "normal 1mb 0 0");
-    try (Wire greedy = server.connect()) {
-      greedy.ask("MULTI");
-      greedy.ask("SET", "before", "1");
-      greedy.ask(mget);
-      greedy.ask("SET", "after", "1");
-      greedy.sendCommand("EXEC");
-      greedy.send("SET behind 1\r\n");
-      assertThat(greedy.readToEnd()).isEmpty();
-    }
+    greedy.ask("MULTI");
+    greedy.ask("SET", "before", "1");
+    greedy.ask(mget);
+    greedy.ask("SET", "after", "1");
+    greedy.sendCommand("EXEC");
+    greedy.send("SET behind 1\r\n");
+    assertThat(greedy.readToEnd()).isEmpty();
     assertThat(wire.ask("EXISTS", "before", "after")).isEqualTo(":2\r\n");
     assertThat(wire.ask("EXISTS", "behind")).isEqualTo(":0\r\n");
     assertThat(wire.ask("GET", "before")).isEqualTo("$1\r\n1\r\n");

@@ -73,9 +73,7 @@ final class LimitsTest {
       }
     }
     assertThat(one.ask("CONFIG", "SET", "maxclients", "2")).isEqualTo("+OK\r\n");
-    try (Wire two = server.connect()) {
-      assertThat(two.ask("PING")).isEqualTo("+PONG\r\n");
-    }
+    assertThat(server.ask("PING")).isEqualTo("+PONG\r\n");
   }
 
   @Test
@@ -418,12 +416,10 @@ final class LimitsTest {
 
   @Test
   @Settings({"client-query-buffer-limit", "1mb"})
-  void queryBufferLimit_unfinishedCommand_isCut() {
-    try (Wire wire = server.connect()) {
-      wire.send("*2\r\n$4\r\nECHO\r\n$3000000\r\n");
-      wire.flood("x".repeat(2_000_000));
-      assertThat(wire.readToEnd()).isEmpty();
-      server.await("it is cut", () -> server.node().clients.size() == 0);
-    }
+  void queryBufferLimit_unfinishedCommand_isCut(Wire wire) {
+    wire.send("*2\r\n$4\r\nECHO\r\n$3000000\r\n");
+    wire.flood("x".repeat(2_000_000));
+    assertThat(wire.readToEnd()).isEmpty();
+    server.await("it is cut", () -> server.node().clients.size() == 0);
   }
 }

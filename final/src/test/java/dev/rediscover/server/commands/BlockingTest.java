@@ -34,18 +34,15 @@ final class BlockingTest {
   @ParameterizedTest
   @MethodSource("scripts")
   void script_onOurs_isAnsweredAsWritten(String text) {
-    try (Moving _ = new Moving(server);
-        Script script = new Script(server.port())) {
-      assertThat(script.play(text)).isEqualTo(Script.expected(text));
+    try (Moving _ = new Moving(server)) {
+      Script.hold(server.port(), text);
     }
   }
 
   @ParameterizedTest
   @MethodSource("scripts")
   void script_onTheRealRedis_isAnsweredAsWritten(String text) {
-    try (Script script = new Script(REDIS.port())) {
-      assertThat(script.play(text)).isEqualTo(Script.expected(text));
-    }
+    Script.hold(REDIS.port(), text);
   }
 
   /// Lets a server's clock go on, a millisecond at every turn of its loop, until closed.
@@ -179,7 +176,8 @@ final class BlockingTest {
   }
 
   @Test
-  void whatCameMeanwhile_isKeptUpToALimit_andRunsInOrder(Wire wire, Wire other) {
+  void whatCameMeanwhile_isKeptUpToALimit_andRunsInOrder(Wire wire, Wire other)
+      throws InterruptedException {
     String block = "x".repeat(10_000);
     int commands = 2_000;
     wire.send("BLPOP k 0\r\n");
@@ -197,7 +195,7 @@ final class BlockingTest {
       String text = i + block;
       assertThat(wire.reply()).isEqualTo("$" + text.length() + "\r\n" + text + "\r\n");
     }
-    join(sender);
+    sender.join(20_000);
   }
 
   private boolean hasLongQueue() {
@@ -209,14 +207,6 @@ final class BlockingTest {
         .filter(client -> client.state().isWaiting())
         .findFirst()
         .orElseThrow();
-  }
-
-  private static void join(Thread thread) {
-    try {
-      thread.join(20_000);
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-    }
   }
 
   @Test

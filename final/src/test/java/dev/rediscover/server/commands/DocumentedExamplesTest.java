@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,7 +29,7 @@ final class DocumentedExamplesTest {
   private static final Pattern SHELL_BLOCK = Pattern.compile("(?s)```sh\n(.*?)```");
 
   @TempDir private Path folder;
-  private ConfiguredServer server;
+  @AutoClose private ConfiguredServer server;
 
   @BeforeEach
   void start() throws IOException {
@@ -39,13 +39,6 @@ final class DocumentedExamplesTest {
             folder.resolve("redis.conf"),
             "enable-protected-configs local\nrepl-diskless-sync-delay 0\n");
     server = ConfiguredServer.start(folder, file.toString());
-  }
-
-  @AfterEach
-  void stop() {
-    if (server != null) {
-      server.close();
-    }
   }
 
   @Test
@@ -116,7 +109,7 @@ final class DocumentedExamplesTest {
 
     String script = examples.replace("redis-cli ", "redis-cli -p " + server.server().port() + " ");
     var shell = ProgramRun.of(new ProcessBuilder("sh", "-ec", script).directory(folder.toFile()));
-assertThat(shell.status()).as("exit status of:%n%s%s", script, shell.output()).isZero();
-return shell.output().lines().toList();
+    assertThat(shell.status()).as("exit status of:%n%s%s", script, shell.output()).isZero();
+    return shell.output().lines().toList();
   }
 }

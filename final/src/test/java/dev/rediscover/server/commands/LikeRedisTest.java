@@ -151,13 +151,11 @@ final class LikeRedisTest {
   @Test
   void helloOfAStranger_isToldHowToComeIn(Wire boss) {
     boss.ask("CONFIG", "SET", "requirepass", "secret");
-    try (Wire stranger = server.connect()) {
-      assertThat(stranger.ask("HELLO", "3"))
-          .isEqualTo(
-              "-NOAUTH HELLO must be called with the client already authenticated, otherwise the"
-                  + " HELLO <proto> AUTH <user> <pass> option can be used to authenticate the client and"
-                  + " select the RESP protocol version at the same time\r\n");
-    }
+    assertThat(server.ask("HELLO", "3"))
+        .isEqualTo(
+            "-NOAUTH HELLO must be called with the client already authenticated, otherwise the"
+                + " HELLO <proto> AUTH <user> <pass> option can be used to authenticate the client and"
+                + " select the RESP protocol version at the same time\r\n");
   }
 
   @Test

@@ -174,8 +174,8 @@ final class RealClientsTest {
   @ParameterizedTest
   @EnumSource(Lettuce.class)
   void lettuce_stringsAndKeys_work(Lettuce kind) {
-    io.lettuce.core.RedisClient client = lettuce(kind.version);
-    try (StatefulRedisConnection<String, String> connection = client.connect()) {
+    try (var client = lettuce(kind.version);
+        StatefulRedisConnection<String, String> connection = client.connect()) {
       var sync = connection.sync();
       sync.flushdb();
       assertThat(sync.set("k", "v", SetArgs.Builder.px(60_000))).isEqualTo("OK");
@@ -189,8 +189,6 @@ final class RealClientsTest {
       assertThat(sync.command()).hasSizeGreaterThan(50);
       assertThatThrownBy(() -> sync.incr("k"))
           .hasMessage("ERR value is not an integer or out of range");
-    } finally {
-      client.shutdown(Duration.ZERO, Duration.ofSeconds(5));
     }
   }
 
@@ -211,8 +209,8 @@ final class RealClientsTest {
 
   @Test
   void lettuce_asyncPipeline_keepsTheOrder() {
-    io.lettuce.core.RedisClient client = lettuce(null);
-    try (StatefulRedisConnection<String, String> connection = client.connect()) {
+    try (var client = lettuce(null);
+        StatefulRedisConnection<String, String> connection = client.connect()) {
       RedisAsyncCommands<String, String> async = connection.async();
       connection.setAutoFlushCommands(false);
       List<RedisFuture<Long>> counts = new ArrayList<>();
@@ -227,16 +225,14 @@ final class RealClientsTest {
       for (int i = 0; i < PIPELINED; i++) {
         assertThat(counts.get(i).toCompletableFuture().join()).isEqualTo(i + 1L);
       }
-    } finally {
-      client.shutdown(Duration.ZERO, Duration.ofSeconds(5));
     }
   }
 
   /// The client's own cache asks the server once, and again only after somebody has written.
   @Test
   void lettuce_cache_isToldWhatHasChanged() {
-    io.lettuce.core.RedisClient client = lettuce(null);
-    try (StatefulRedisConnection<String, String> reader = client.connect();
+    try (var client = lettuce(null);
+        StatefulRedisConnection<String, String> reader = client.connect();
         StatefulRedisConnection<String, String> writer = client.connect()) {
       Map<String, String> kept = new ConcurrentHashMap<>();
       CacheFrontend<String, String> cache =
@@ -247,8 +243,6 @@ final class RealClientsTest {
       writer.sync().set("cached", "2");
       Poll.soon("the cache hears of the change", () -> !cache.get("cached").equals("1"));
       assertThat(kept).containsEntry("cached", "2");
-    } finally {
-      client.shutdown(Duration.ZERO, Duration.ofSeconds(5));
     }
   }
 }

@@ -33,17 +33,13 @@ final class TransactionTest {
   @ParameterizedTest
   @MethodSource("scripts")
   void script_onOurs_isAnsweredAsWritten(String text) {
-    try (Script script = new Script(server.port())) {
-      assertThat(script.play(text)).isEqualTo(Script.expected(text));
-    }
+    Script.hold(server.port(), text);
   }
 
   @ParameterizedTest
   @MethodSource("scripts")
   void script_onTheRealRedis_isAnsweredAsWritten(String text) {
-    try (Script script = new Script(REDIS.port())) {
-      assertThat(script.play(text)).isEqualTo(Script.expected(text));
-    }
+    Script.hold(REDIS.port(), text);
   }
 
   @Test
@@ -112,16 +108,14 @@ final class TransactionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"SET a b", "LPUSH a b"})
-  void outOfMemory_whileQueueing_marksTheTransaction(String command, Wire wire) {
+  void outOfMemory_whileQueueing_marksTheTransaction(String command, Wire wire, Wire other) {
     String oom = "OOM command not allowed when used memory > 'maxmemory'.";
     wire.ask("SET", "k", "v");
     wire.ask("MULTI");
     wire.ask("CONFIG", "SET", "maxmemory", "0");
-    try (Wire other = server.connect()) {
-      other.ask("CONFIG", "SET", "maxmemory", "1");
-      assertThat(wire.ask(command.split(" "))).isEqualTo("-" + oom + "\r\n");
-      other.ask("CONFIG", "SET", "maxmemory", "0");
-    }
+    other.ask("CONFIG", "SET", "maxmemory", "1");
+    assertThat(wire.ask(command.split(" "))).isEqualTo("-" + oom + "\r\n");
+    other.ask("CONFIG", "SET", "maxmemory", "0");
     assertThat(wire.ask("EXEC"))
         .isEqualTo("-EXECABORT Transaction discarded because of previous errors.\r\n");
   }
@@ -247,9 +241,7 @@ final class TransactionTest {
     for (Thread thread : threads) {
       thread.join(30_000);
     }
-    try (Wire reader = server.connect()) {
-      assertThat(reader.ask("MGET", "left", "right")).isEqualTo("*2\r\n$3\r\n900\r\n$3\r\n900\r\n");
-    }
+    assertThat(server.ask("MGET", "left", "right")).isEqualTo("*2\r\n$3\r\n900\r\n$3\r\n900\r\n");
     assertThat(torn).hasValue(0);
   }
 }

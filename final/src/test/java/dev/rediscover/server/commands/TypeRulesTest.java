@@ -148,18 +148,16 @@ final class TypeRulesTest {
 
   /// A filter hides elements, it does not make SCAN look at more of them.
   @Test
-  void scan_withAFilter_looksAtNoMoreThanWithout() {
-    try (Wire wire = Wire.to(OURS.port())) {
-      for (int i = 0; i < 1000; i++) {
-        wire.ask("SET", "scanned" + i, "v");
-        wire.ask("SADD", "members", "m" + i);
-        wire.ask("HSET", "fields", "f" + i, "v");
-      }
-      for (String scan : List.of("SCAN 0", "SSCAN members 0", "HSCAN fields 0")) {
-        String all = wire.ask((scan + " COUNT 20").split(" "));
-        String none = wire.ask((scan + " COUNT 20 MATCH nosuch*").split(" "));
-        assertThat(cursor(none)).as(scan).isEqualTo(cursor(all)).isNotEqualTo("0");
-      }
+  void scan_withAFilter_looksAtNoMoreThanWithout(Wire wire) {
+    for (int i = 0; i < 1000; i++) {
+      wire.ask("SET", "scanned" + i, "v");
+      wire.ask("SADD", "members", "m" + i);
+      wire.ask("HSET", "fields", "f" + i, "v");
+    }
+    for (String scan : List.of("SCAN 0", "SSCAN members 0", "HSCAN fields 0")) {
+      String all = wire.ask((scan + " COUNT 20").split(" "));
+      String none = wire.ask((scan + " COUNT 20 MATCH nosuch*").split(" "));
+      assertThat(cursor(none)).as(scan).isEqualTo(cursor(all)).isNotEqualTo("0");
     }
   }
 

@@ -119,13 +119,11 @@ final class FailStopTest {
         "MULTI\r\nSET a 1\r\nSET b 2\r\nEXEC",
         "EVAL \"redis.call('SET','a',1) pcall(redis.call,'SET','b',2)\" 0"
       })
-  void halfAppliedWrite_stopsTheServer_andIsNotLogged(String commands) {
+  void halfAppliedWrite_stopsTheServer_andIsNotLogged(String commands, Wire wire) {
     addLog(server, false);
     failSecondInsert(server, fault::raise);
-    try (Wire wire = server.connect()) {
-      wire.send(commands + "\r\n");
-      awaitFailStop(server);
-    }
+    wire.send(commands + "\r\n");
+    awaitFailStop(server);
     assertThat(server.onEngine(() -> List.copyOf(logged))).isEmpty();
   }
 
@@ -151,15 +149,12 @@ final class FailStopTest {
   }
 
   @Test
-  void blockedWriteThatFails_stopsTheServer() {
+  void blockedWriteThatFails_stopsTheServer(Wire blocked, Wire wire) {
     failSecondInsert(server, fault::raise);
-    try (Wire blocked = server.connect();
-        Wire wire = server.connect()) {
-      blocked.sendCommand("BLMOVE", "from", "to", "LEFT", "LEFT", "0");
-      server.await("the client blocks", () -> !server.node().engine.waiters().isEmpty());
-      wire.sendCommand("RPUSH", "from", "a", "b");
-      awaitFailStop(server);
-    }
+    blocked.sendCommand("BLMOVE", "from", "to", "LEFT", "LEFT", "0");
+    server.await("the client blocks", () -> !server.node().engine.waiters().isEmpty());
+    wire.sendCommand("RPUSH", "from", "a", "b");
+    awaitFailStop(server);
   }
 
   @ParameterizedTest
@@ -206,9 +201,8 @@ final class FailStopTest {
   }
 
   @Test
-  void replicaThatCannotApplyAWrite_stops() {
+  void replicaThatCannotApplyAWrite_stops(Wire wire) {
     try (RunningServer replica = RunningServer.started();
-        Wire wire = server.connect();
         Wire toReplica = replica.connect()) {
       wire.ask("SET", "first", "1");
       toReplica.ask("REPLICAOF", "127.0.0.1", String.valueOf(server.port()));
@@ -223,24 +217,20 @@ final class FailStopTest {
   }
 
   @Test
-  void readThatFails_getsAnError_andTheServerContinues() {
+  void readThatFails_getsAnError_andTheServerContinues(Wire wire) {
     server.addCommand("READ", (_, _) -> fault.raise());
-    try (Wire wire = server.connect()) {
-      wire.ask("SET", "a", "1");
-      assertThat(wire.ask("READ", "a")).isEqualTo(fault.reply);
-      assertThat(wire.ask("INCR", "a")).isEqualTo(":2\r\n");
-    }
+    wire.ask("SET", "a", "1");
+    assertThat(wire.ask("READ", "a")).isEqualTo(fault.reply);
+    assertThat(wire.ask("INCR", "a")).isEqualTo(":2\r\n");
     assertThat(server.death()).isNull();
   }
 
   @Test
-  void readThatFailsInAScript_endsOnlyTheScript_whoseEarlierWriteIsLogged() {
+  void readThatFailsInAScript_endsOnlyTheScript_whoseEarlierWriteIsLogged(Wire wire) {
     server.addCommand("READ", (_, _) -> fault.raise());
     addLog(server, false);
-    try (Wire wire = server.connect()) {
-      assertThat(wire.ask("EVAL", "redis.call('SET','a',1) redis.call('READ','a')", "0"))
-          .startsWith("-");
-    }
+    assertThat(wire.ask("EVAL", "redis.call('SET','a',1) redis.call('READ','a')", "0"))
+        .startsWith("-");
     assertThat(server.death()).isNull();
     assertThat(server.onEngine(() -> List.copyOf(logged)))
         .singleElement()
@@ -249,16 +239,14 @@ final class FailStopTest {
   }
 
   @Test
-  void readThatFailsInATransaction_leavesNoHalfOfItInTheLog() {
+  void readThatFailsInATransaction_leavesNoHalfOfItInTheLog(Wire wire) {
     server.addCommand("READ", (_, _) -> fault.raise());
     addLog(server, false);
-    try (Wire wire = server.connect()) {
-      wire.ask("MULTI");
-      wire.ask("SET", "a", "1");
-      wire.ask("READ", "a");
-      wire.ask("SET", "b", "2");
-      wire.ask("EXEC");
-    }
+    wire.ask("MULTI");
+    wire.ask("SET", "a", "1");
+    wire.ask("READ", "a");
+    wire.ask("SET", "b", "2");
+    wire.ask("EXEC");
     // Either the server has stopped, or the log has MULTI, both writes and EXEC.
     assertThat(server.onEngine(() -> List.copyOf(logged))).hasSize(server.death() == null ? 4 : 0);
   }

@@ -48,10 +48,9 @@ final class AlertMetricsTest {
   void noPercentiles_leaveTheLatencyMetricWithoutQuantiles() throws IOException {
     int port = FreePorts.next();
     try (RunningServer server =
-            RunningServer.startedNow(
-                "admin-port", "" + port, "latency-tracking-info-percentiles", "");
-        Wire wire = server.connect()) {
-      wire.ask("GET", "k");
+        RunningServer.startedNow(
+            "admin-port", "" + port, "latency-tracking-info-percentiles", "")) {
+      server.ask("GET", "k");
       assertThat(HttpAnswer.get(port, "/metrics").body())
           .contains("redis_latency_percentiles_usec_count{cmd=\"get\"} 1")
           .doesNotContain("quantile=");

@@ -150,9 +150,7 @@ final class ConfigCommandsTest {
     assertThat(wire.ask("CONFIG", "GET", "bind")).isEqualTo(array("bind", ""));
     assertThat(isOpen(server.port())).as("the port is open").isFalse();
     assertThat(wire.ask("CONFIG", "SET", "bind", "127.0.0.1")).isEqualTo("+OK\r\n");
-    try (Wire other = server.connect()) {
-      assertThat(other.ask("PING")).isEqualTo("+PONG\r\n");
-    }
+    assertThat(server.ask("PING")).isEqualTo("+PONG\r\n");
   }
 
   private static boolean isOpen(int port) {
@@ -194,9 +192,7 @@ final class ConfigCommandsTest {
     assertThat(wire.ask("CONFIG", "SET", "bind", "127.0.0.1 300.1.1.1"))
         .isEqualTo(failed("bind", "Failed to bind to specified addresses."));
     assertThat(wire.ask("CONFIG", "SET", "bind", "0.0.0.0")).isEqualTo("+OK\r\n");
-    try (Wire other = server.connect()) {
-      assertThat(other.ask("CONFIG", "GET", "bind")).isEqualTo(array("bind", "0.0.0.0"));
-    }
+    assertThat(server.ask("CONFIG", "GET", "bind")).isEqualTo(array("bind", "0.0.0.0"));
   }
 
   @Test

@@ -67,22 +67,20 @@ final class InfoTest {
 
   @Test
   @EnabledOnOs(value = OS.LINUX, disabledReason = "user and system times come from /proc")
-  void cpuTimes_onlyGrow_andWorkMakesThemGrow() {
+  void cpuTimes_onlyGrow_andWorkMakesThemGrow(Wire wire) {
     double user = seconds("used_cpu_user_main_thread");
     double system = seconds("used_cpu_sys");
     double systemOfMain = seconds("used_cpu_sys_main_thread");
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-    try (Wire wire = server.connect()) {
-      wire.ask("SET", "k", "v".repeat(1 << 20));
-      // Copying takes time of our own, sockets take the kernel's: both must show it in the end.
-      while (System.nanoTime() < end
-          && (seconds("used_cpu_user_main_thread") == user
-              || seconds("used_cpu_sys_main_thread") == systemOfMain)) {
-        wire.ask("GET", "k");
-        wire.ask("SETRANGE", "k", "5", "x");
-        assertThat(seconds("used_cpu_sys")).isGreaterThanOrEqualTo(system);
-        system = seconds("used_cpu_sys");
-      }
+    wire.ask("SET", "k", "v".repeat(1 << 20));
+    // Copying takes time of our own, sockets take the kernel's: both must show it in the end.
+    while (System.nanoTime() < end
+        && (seconds("used_cpu_user_main_thread") == user
+            || seconds("used_cpu_sys_main_thread") == systemOfMain)) {
+      wire.ask("GET", "k");
+      wire.ask("SETRANGE", "k", "5", "x");
+      assertThat(seconds("used_cpu_sys")).isGreaterThanOrEqualTo(system);
+      system = seconds("used_cpu_sys");
     }
     assertThat(seconds("used_cpu_user_main_thread")).isGreaterThan(user);
     assertThat(seconds("used_cpu_sys_main_thread")).isGreaterThan(systemOfMain);
@@ -107,27 +105,25 @@ final class InfoTest {
   }
 
   @Test
-  void memory_ofTables_isOverhead_ofValues_isDataset() {
+  void memory_ofTables_isOverhead_ofValues_isDataset(Wire wire) {
     long start = number("used_memory_startup");
-    try (Wire wire = server.connect()) {
-      wire.ask("SET", "k", "v".repeat(1_000_000));
-      long used = number("used_memory");
-      long overhead = number("used_memory_overhead");
-      assertThat(used - overhead).isEqualTo(number("used_memory_dataset"));
-      assertThat(number("used_memory_dataset")).isBetween(1_000_000L, 1_010_000L);
-      assertThat(overhead).isBetween(start, start + 10_000);
-      assertThat(server.info("used_memory_dataset_perc")).isEqualTo("100.00%");
-      wire.ask("DEBUG", "POPULATE", "10000");
-      assertThat(number("used_memory_overhead"))
-          .as("ten thousand records and their buckets")
-          .isGreaterThan(overhead + 10_000 * 8);
-      assertThat(server.info("used_memory_dataset_perc")).matches("[5-9]\\d\\.\\d\\d%");
-      assertThat(number("allocator_active")).isGreaterThanOrEqualTo(number("allocator_allocated"));
-      wire.ask("FLUSHALL");
-      assertThat(server.info("used_memory_peak_perc")).as("of the peak").startsWith("0.");
-      wire.ask("CONFIG", "RESETSTAT");
-      assertThat(server.info("used_memory_peak_perc")).as("the peak stays").startsWith("0.");
-    }
+    wire.ask("SET", "k", "v".repeat(1_000_000));
+    long used = number("used_memory");
+    long overhead = number("used_memory_overhead");
+    assertThat(used - overhead).isEqualTo(number("used_memory_dataset"));
+    assertThat(number("used_memory_dataset")).isBetween(1_000_000L, 1_010_000L);
+    assertThat(overhead).isBetween(start, start + 10_000);
+    assertThat(server.info("used_memory_dataset_perc")).isEqualTo("100.00%");
+    wire.ask("DEBUG", "POPULATE", "10000");
+    assertThat(number("used_memory_overhead"))
+        .as("ten thousand records and their buckets")
+        .isGreaterThan(overhead + 10_000 * 8);
+    assertThat(server.info("used_memory_dataset_perc")).matches("[5-9]\\d\\.\\d\\d%");
+    assertThat(number("allocator_active")).isGreaterThanOrEqualTo(number("allocator_allocated"));
+    wire.ask("FLUSHALL");
+    assertThat(server.info("used_memory_peak_perc")).as("of the peak").startsWith("0.");
+    wire.ask("CONFIG", "RESETSTAT");
+    assertThat(server.info("used_memory_peak_perc")).as("the peak stays").startsWith("0.");
     assertThat(number("total_system_memory")).isGreaterThan(Runtime.getRuntime().maxMemory() / 2);
   }
 

@@ -28,38 +28,33 @@ final class LatencyTest {
   }
 
   @Test
-  void slowCommand_isAnEvent_untilItIsReset() {
+  void slowCommand_isAnEvent_untilItIsReset(Wire wire) {
     long second = server.clock().getAsLong() / 1000;
-    try (Wire wire = server.connect()) {
-      wire.ask("CONFIG", "SET", "latency-monitor-threshold", "20");
-      wire.ask("DEBUG", "SLEEP", "0.02");
-      server.clock().advance(1_000);
-      wire.ask("DEBUG", "SLEEP", "0.02");
-      // On a busy machine, any later command or background task can take 20 ms too.
-      wire.ask("CONFIG", "SET", "latency-monitor-threshold", "1000000");
-      wire.ask("LATENCY", "RESET", "expire-cycle", "eviction-cycle");
-      assertThat(wire.ask("LATENCY", "LATEST"))
-          .matches(
-              "\\*1\r\n\\*4\r\n\\$7\r\ncommand\r\n:"
-                  + (second + 1)
-                  + "\r\n:\\d\\d+\r\n:\\d\\d+\r\n");
-      assertThat(wire.ask("LATENCY", "HISTORY", "command"))
-          .matches(
-              String.format(
-                  Locale.ROOT,
-                  "\\*2\r\n\\*2\r\n:%d\r\n:\\d\\d+\r\n\\*2\r\n:%d\r\n:\\d\\d+\r\n",
-                  second,
-                  second + 1));
-      assertThat(wire.ask("LATENCY", "HISTORY", "COMMAND")).isEqualTo("*0\r\n");
-      assertThat(wire.ask("LATENCY", "GRAPH", "command"))
-          .contains("\ncommand - high ", "\n10\nss\n");
-      assertThat(wire.ask("LATENCY", "DOCTOR")).contains("command: 2 spikes, ", "SLOWLOG GET");
-      assertThat(wire.ask("LATENCY", "RESET", "nosuch", "COMMAND")).isEqualTo(":1\r\n");
-      assertThat(wire.ask("LATENCY", "LATEST")).isEqualTo("*0\r\n");
-      assertThat(wire.ask("LATENCY", "RESET")).isEqualTo(":0\r\n");
-      assertThat(wire.ask("LATENCY", "GRAPH", "command"))
-          .isEqualTo("-ERR No samples available for event 'command'\r\n");
-    }
+    wire.ask("CONFIG", "SET", "latency-monitor-threshold", "20");
+    wire.ask("DEBUG", "SLEEP", "0.02");
+    server.clock().advance(1_000);
+    wire.ask("DEBUG", "SLEEP", "0.02");
+    // On a busy machine, any later command or background task can take 20 ms too.
+    wire.ask("CONFIG", "SET", "latency-monitor-threshold", "1000000");
+    wire.ask("LATENCY", "RESET", "expire-cycle", "eviction-cycle");
+    assertThat(wire.ask("LATENCY", "LATEST"))
+        .matches(
+            "\\*1\r\n\\*4\r\n\\$7\r\ncommand\r\n:" + (second + 1) + "\r\n:\\d\\d+\r\n:\\d\\d+\r\n");
+    assertThat(wire.ask("LATENCY", "HISTORY", "command"))
+        .matches(
+            String.format(
+                Locale.ROOT,
+                "\\*2\r\n\\*2\r\n:%d\r\n:\\d\\d+\r\n\\*2\r\n:%d\r\n:\\d\\d+\r\n",
+                second,
+                second + 1));
+    assertThat(wire.ask("LATENCY", "HISTORY", "COMMAND")).isEqualTo("*0\r\n");
+    assertThat(wire.ask("LATENCY", "GRAPH", "command")).contains("\ncommand - high ", "\n10\nss\n");
+    assertThat(wire.ask("LATENCY", "DOCTOR")).contains("command: 2 spikes, ", "SLOWLOG GET");
+    assertThat(wire.ask("LATENCY", "RESET", "nosuch", "COMMAND")).isEqualTo(":1\r\n");
+    assertThat(wire.ask("LATENCY", "LATEST")).isEqualTo("*0\r\n");
+    assertThat(wire.ask("LATENCY", "RESET")).isEqualTo(":0\r\n");
+    assertThat(wire.ask("LATENCY", "GRAPH", "command"))
+        .isEqualTo("-ERR No samples available for event 'command'\r\n");
   }
 
   @Test

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -38,9 +38,9 @@ final class ImportReclaimTest {
   private static final String BEGIN = "CLUSTER SYNCSLOTS BEGIN " + IMPORT + " 1 0 8191";
   private static final String ABORT = "CLUSTER SYNCSLOTS OWNER " + IMPORT + " 0 8191";
 
-  private MigrationCluster cluster;
+  @AutoClose private MigrationCluster cluster;
   private RunningServer target;
-  private Wire wire;
+  @AutoClose private Wire wire;
 
   @BeforeEach
   void start(@TempDir Path folder) throws IOException {
@@ -50,12 +50,6 @@ final class ImportReclaimTest {
     wire = target.connect();
     target.setCeiling(MemoryCeiling.fixed(CEILING, RESERVE));
     pipeline("DEBUG PAUSE-CRON 1");
-  }
-
-  @AfterEach
-  void stop() {
-    wire.close();
-    cluster.close();
   }
 
   /// Writes about 5 MiB of hashes.

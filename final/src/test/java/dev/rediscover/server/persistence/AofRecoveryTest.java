@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.server.testing.ShakyDisk;
 import dev.rediscover.simulator.DiskCall;
@@ -175,10 +174,9 @@ final class AofRecoveryTest {
   @Test
   void failedManifestUpdate_leavesNoTemporaryFile() throws Exception {
     write(FILE, SUMMED);
-    try (RunningServer server = start("always");
-        Wire wire = server.connect()) {
+    try (RunningServer server = start("always")) {
       disk.faults((call, _) -> call == DiskCall.RENAME ? DiskFault.ERROR : DiskFault.NONE);
-      wire.ask("BGREWRITEAOF");
+      server.ask("BGREWRITEAOF");
       server.awaitIdle();
       assertThat(files.list()).noneMatch(name -> name.startsWith("temp-"));
     }

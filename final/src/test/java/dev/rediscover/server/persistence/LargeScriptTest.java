@@ -32,13 +32,12 @@ final class LargeScriptTest {
   @ValueSource(strings = {"always", "everysec"})
   void effectsLargerThanTheCeiling_areAcceptedAndReplayed(String fsync, @TempDir Path dir) {
     String[] settings = {"dir", dir.toString(), "appendonly", "yes", "appendfsync", fsync};
-    try (RunningServer server = RunningServer.started(settings);
-        Wire wire = server.connect()) {
+    try (RunningServer server = RunningServer.started(settings)) {
       Poll.eventually(
           "the AOF has its base", () -> server.info("aof_rewrite_in_progress").equals("0"));
       server.setCeiling(MemoryCeiling.fixed(CEILING, CEILING));
 
-      assertThat(wire.ask("EVAL", OVERWRITE, "0", "200")).isEqualTo("$-1\r\n");
+      assertThat(server.ask("EVAL", OVERWRITE, "0", "200")).isEqualTo("$-1\r\n");
     }
     try (RunningServer restarted = RunningServer.started(settings)) {
       assertThat(restarted.ask("GETRANGE", "k", "0", "3")).isEqualTo("$4\r\n200v\r\n");
@@ -76,6 +75,6 @@ final class LargeScriptTest {
 
   private static boolean hasChecksumAfterMulti(Path aof) {
     String log = Unchecked.get(() -> Files.readString(aof, StandardCharsets.ISO_8859_1));
-return log.indexOf("#SUM", log.indexOf("MULTI")) > 0;
+    return log.indexOf("#SUM", log.indexOf("MULTI")) > 0;
   }
 }

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,8 +22,8 @@ class PluginFaultTest {
       List.of("exception", "refusal", "stack", "linkage", "memory", "unprintable");
 
   @TempDir Path folder;
-  private PluginNode primary;
-  private PluginNode replica;
+  @AutoClose private PluginNode primary;
+  @AutoClose private PluginNode replica;
 
   @BeforeEach
   void start() throws IOException {
@@ -31,12 +31,6 @@ class PluginFaultTest {
     replica = PluginNode.withFixtures(folder.resolve("replica"));
     primary.run("NOTES.ADD k a", "EXPIRE k 9999");
     replica.follow(primary);
-  }
-
-  @AfterEach
-  void stop() {
-    replica.close();
-    primary.close();
   }
 
   private void assertConsistent() {

@@ -3,7 +3,6 @@ package dev.rediscover.server.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.engine.MemoryUse;
-import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.RunningServer;
 import org.junit.jupiter.api.Test;
 
@@ -61,9 +60,8 @@ final class IdleCollectorTest {
   /// Else a server that holds many of them would collect for nothing, and stop for that, whenever it's idle.
   @Test
   void smallHashesAndLists_areLive() {
-    try (RunningServer server = RunningServer.started();
-        Wire wire = server.connect()) {
-      wire.ask(
+    try (RunningServer server = RunningServer.started()) {
+      server.ask(
           "EVAL",
           "for i = 1, 2000 do redis.call('hset', 'h' .. i, 'f', ARGV[1])"
               + " redis.call('rpush', 'l' .. i, ARGV[1]) end",

@@ -111,7 +111,7 @@ class RaftRestoreTest {
             "raft-bytes-kept",
             "1kb")) {
       int firstLeader = group.leader();
-RunningServer first = group.server(firstLeader);
+      RunningServer first = group.server(firstLeader);
       Path file = Files.copy(folder.resolve("dump.rdb"), group.dir(firstLeader).resolve("a.rdb"));
       try (Wire queued = first.connect();
           Wire operator = first.connect()) {
@@ -125,7 +125,7 @@ RunningServer first = group.server(firstLeader);
 
       // A snapshot is overdue, and one of the partial data would end the LOADING state.
       group.stopAll();
-group.startAll();
+      group.startAll();
       int leader = group.awaitInfo("raft_leads:1");
       assertBothAreLoading(group);
 
@@ -140,8 +140,9 @@ group.startAll();
   void rdbFileOfAStandaloneServer_survivesRaftMode_andSeedsTheGroup() throws IOException {
     String digest = saveStandalone(folder);
     byte[] rdb = Files.readAllBytes(folder.resolve("dump.rdb"));
-    String[] settings = RaftGroup.soleMember(RaftGroup.freePort(), "dir", folder.toString(), "save", "1 1");
-try (RunningServer member = RunningServer.startedNow(settings);
+    String[] settings =
+        RaftGroup.soleMember(RaftGroup.freePort(), "dir", folder.toString(), "save", "1 1");
+    try (RunningServer member = RunningServer.startedNow(settings);
         Wire wire = member.connect()) {
       Poll.until("it leads", () -> wire.ask("INFO", "raft").contains("raft_role:leader"));
       assertThat(wire.ask("GET", "expiring")).startsWith("-LOADING").contains("dump.rdb");
@@ -163,10 +164,9 @@ try (RunningServer member = RunningServer.startedNow(settings);
       throws IOException {
     try (RaftHosts group = RaftHosts.onLoopback(folder, 1)) {
       Path dir = Files.createDirectories(group.dir(0));
-      try (var server = RunningServer.startedNow("dir", dir.toString(), "appendonly", "yes");
-          Wire wire = server.connect()) {
-        assertThat(wire.ask("SAVE")).isEqualTo("+OK\r\n");
-        assertThat(wire.ask("SET", "k", "v")).isEqualTo("+OK\r\n");
+      try (var server = RunningServer.startedNow("dir", dir.toString(), "appendonly", "yes")) {
+        assertThat(server.ask("SAVE")).isEqualTo("+OK\r\n");
+        assertThat(server.ask("SET", "k", "v")).isEqualTo("+OK\r\n");
       }
       String[] settings = {
         "appendonly", appendonly, "raft-election-timeout", RaftGroup.MAX_TIMEOUT

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.rediscover.lessons.fixture.Poll;
-import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.server.testing.FreePorts;
+import dev.rediscover.server.testing.Replies;
 import dev.rediscover.server.testing.ServerBuild;
 import dev.rediscover.server.testing.ServerProcess;
 import java.io.File;
@@ -90,13 +90,11 @@ class RaftSlowLookupTest {
       assertThat(read(log)).doesNotContain("leads the group");
       Files.createFile(release);
       Poll.until("a leader", () -> read(log).contains("leads the group"));
-      try (Wire wire = Wire.to(port)) {
-        assertThat(wire.ask("SET", "key", "value")).isEqualTo("+OK\r\n");
-      }
+      assertThat(Replies.ask(port, "SET", "key", "value")).isEqualTo("+OK\r\n");
     }
   }
 
-private static String read(Path log) {
-return Unchecked.get(() -> Files.readString(log));
-}
+  private static String read(Path log) {
+    return Unchecked.get(() -> Files.readString(log));
+  }
 }

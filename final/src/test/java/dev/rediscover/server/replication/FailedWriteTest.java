@@ -52,8 +52,7 @@ final class FailedWriteTest {
 
   private static void synchronize(FakePrimary primary, RunningServer replica) throws IOException {
     primary.beFollowedBy(replica);
-    primary.sendSnapshot(rdb(record("text", "v")));
-    primary.readCommand();
+    primary.synchronize(rdb(record("text", "v")));
     replica.awaitIdle();
   }
 
@@ -109,8 +108,7 @@ final class FailedWriteTest {
       assertThat(replica.ask("STRLEN", "k")).startsWith("-MASTERDOWN");
       assertThat(replica.info("slave_repl_offset")).isEqualTo("" + FakePrimary.OFFSET);
 
-      primary.sendSnapshot(rdb(record("k", "v") + record("d", "")));
-      primary.readCommand();
+      primary.synchronize(rdb(record("k", "v") + record("d", "")));
       primary.hangUp();
       primary.accept();
       assertThat(replica.ask("EXISTS", "k", "d")).isEqualTo(":2\r\n");

@@ -19,6 +19,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -29,45 +30,34 @@ import org.junit.jupiter.api.io.TempDir;
 final class ReplicationTest {
   @TempDir private Path folder;
 
+  /// A test's `Wire` parameters are connected to this server.
   @RegisterExtension
   final RunningServer primary =
       new RunningServer("repl-diskless-sync-delay", "0").withMovingClock();
 
-  @RegisterExtension
-  final RunningServer replica =
-      new RunningServer("repl-diskless-sync-delay", "0").withMovingClock();
-
-  private void follow() {
-    follow(replica, primary.port());
-  }
-
-  private static void follow(RunningServer who, int port) {
-    who.replicate(port);
-    who.awaitLink();
-  }
+  @AutoClose
+  final RunningServer replica = RunningServer.startedNow("repl-diskless-sync-delay", "0");
 
   /// If the socket takes a whole batch, no event wakes the loop to send the next one.
   @Test
-  void idlePrimary_keepsFeedingALaggingReplica() {
-    follow();
+  void idlePrimary_keepsFeedingALaggingReplica(Wire wire) {
+    replica.follow(primary);
     primary.ask("SET", "key", "small");
     replica.awaitOffsetOf(primary);
     Replicas replicas = primary.replication().replicas();
     primary.addCommand("FEED", (_, reply) -> reply.integer(replicas.endTurn() ? 1 : 0));
 
-    try (Wire wire = primary.connect()) {
-      wire.send("EVAL \"redis.call('SET', 'key', string.rep('v', 2^22))\" 0\r\nFEED once\r\n");
-      wire.reply();
-      assertThat(wire.reply()).as("whether the loop must not sleep").isEqualTo(":1\r\n");
-      replica.awaitOffsetOf(primary);
-      assertThat(wire.ask("FEED", "again")).isEqualTo(":0\r\n");
-    }
+    wire.send("EVAL \"redis.call('SET', 'key', string.rep('v', 2^22))\" 0\r\nFEED once\r\n");
+    wire.reply();
+    assertThat(wire.reply()).as("whether the loop must not sleep").isEqualTo(":1\r\n");
+    replica.awaitOffsetOf(primary);
+    assertThat(wire.ask("FEED", "again")).isEqualTo(":0\r\n");
     assertThat(replica.digest()).isEqualTo(primary.digest());
   }
 
   @Test
   void whatComesFromThePrimary_isCountedAmongTheCommands() {
-    follow();
+    replica.follow(primary);
     primary.ask("SET", "a", "1");
     primary.ask("GETSET", "a", "2");
     replica.awaitOffsetOf(primary);
@@ -77,7 +67,7 @@ final class ReplicationTest {
   /// CLUSTER FAILOVER: the replica takes over when it is exactly where its primary has stopped.
   @Test
   void whileAReplicaTakesOver_nobodyWrites_andTheStreamStandsStill() {
-    follow();
+    replica.follow(primary);
     primary.ask("SET", "k", "v");
     ServerInternals node = primary.node();
     var cluster =
@@ -98,7 +88,7 @@ final class ReplicationTest {
 
   @Test
   void whatThePrimaryWritesInAPauseOfItsReplica_isAppliedBehindIt() {
-    follow();
+    replica.follow(primary);
     primary.ask("SET", "k", "old");
     replica.awaitOffsetOf(primary);
     replica.ask("CLIENT", "PAUSE", "100000", "WRITE");
@@ -119,32 +109,28 @@ final class ReplicationTest {
   }
 
   @Test
-  void replica_getsWhatThereIsAndWhatFollows() {
+  void replica_getsWhatThereIsAndWhatFollows(Wire wire) {
     primary.ask("MSET", "a", "1", "b", "2");
     primary.ask("RPUSH", "list", "x", "y");
-    follow();
+    replica.follow(primary);
     primary.ask("SELECT", "0");
-    try (Wire wire = primary.connect()) {
-      wire.ask("SELECT", "3");
-      wire.ask("ZADD", "z", "1.5", "m");
-      wire.ask("MULTI");
-      wire.ask("INCR", "n");
-      wire.ask("EXPIRE", "n", "1000");
-      wire.ask("EXEC");
-    }
-    replica.awaitOffsetOf(primary);
-    assertThat(replica.digest()).isEqualTo(primary.digest());
+    wire.ask("SELECT", "3");
+    wire.ask("ZADD", "z", "1.5", "m");
+    wire.ask("MULTI");
+    wire.ask("INCR", "n");
+    wire.ask("EXPIRE", "n", "1000");
+    wire.ask("EXEC");
+    replica.assertInSyncWith(primary);
     assertThat(replica.ask("DBSIZE")).isEqualTo(":3\r\n");
   }
 
   @Test
   void replica_whoseLinkIsCut_goesOnWhereItWas() {
     primary.ask("SET", "a", "1");
-    follow();
+    replica.follow(primary);
     primary.ask("CLIENT", "KILL", "TYPE", "replica");
     primary.ask("SET", "b", "2");
-    replica.awaitOffsetOf(primary);
-    assertThat(replica.digest()).isEqualTo(primary.digest());
+    replica.assertInSyncWith(primary);
     assertThat(primary.info("sync_full")).isEqualTo("1");
     assertThat(primary.info("sync_partial_ok")).isEqualTo("1");
   }
@@ -152,20 +138,18 @@ final class ReplicationTest {
   /// The stream says which database it is in when that changes, and not again because somebody else begins
   /// to read it.
   @Test
-  void linkThatIsCut_andReplicaOfAReplica_areInTheStreamsDatabase() {
-    try (RunningServer last = RunningServer.startedNow("repl-diskless-sync-delay", "0");
-        Wire wire = primary.connect()) {
-      follow();
+  void linkThatIsCut_andReplicaOfAReplica_areInTheStreamsDatabase(Wire wire) {
+    try (RunningServer last = RunningServer.startedNow("repl-diskless-sync-delay", "0")) {
+      replica.follow(primary);
       wire.ask("SELECT", "3");
       wire.ask("SET", "a", "1");
       replica.awaitOffsetOf(primary);
-      follow(last, replica.port());
+      last.follow(replica);
       wire.ask("SET", "b", "2");
       replica.awaitOffsetOf(primary);
       primary.ask("CLIENT", "KILL", "TYPE", "replica");
       wire.ask("SET", "c", "3");
-      replica.awaitOffsetOf(primary);
-      assertThat(replica.digest()).isEqualTo(primary.digest());
+      replica.assertInSyncWith(primary);
       last.awaitOffsetOf(replica);
       assertThat(last.digest()).isEqualTo(primary.digest());
       assertThat(replica.info("sync_full")).isEqualTo("1");
@@ -175,19 +159,18 @@ final class ReplicationTest {
   @Test
   void replica_thatWasAwayForTooLong_getsAllAgain() {
     primary.ask("CONFIG", "SET", "repl-backlog-size", "16384");
-    follow();
+    replica.follow(primary);
     replica.ask("REPLICAOF", "NO", "ONE");
     primary.ask("SET", "large", "x".repeat(100_000));
-    follow();
-    replica.awaitOffsetOf(primary);
-    assertThat(replica.digest()).isEqualTo(primary.digest());
+    replica.follow(primary);
+    replica.assertInSyncWith(primary);
     assertThat(primary.info("sync_full")).isEqualTo("2");
     assertThat(primary.info("sync_partial_err")).isEqualTo("1");
   }
 
   @Test
   void replica_isNotWrittenTo_unlessItMayBe() {
-    follow();
+    replica.follow(primary);
     assertThat(replica.ask("SET", "k", "v"))
         .isEqualTo("-READONLY You can't write against a read only replica.\r\n");
     try (Wire wire = replica.connect()) {
@@ -202,7 +185,7 @@ final class ReplicationTest {
 
   @Test
   void replica_withoutItsPrimary_saysSoIfItMustNotServeOldData() {
-    follow();
+    replica.follow(primary);
     replica.ask("CONFIG", "SET", "replica-serve-stale-data", "no");
     assertThat(replica.ask("GET", "k")).isEqualTo("$-1\r\n");
     primary.ask("CONFIG", "SET", "requirepass", "secret");
@@ -219,15 +202,13 @@ final class ReplicationTest {
   }
 
   @Test
-  void replica_mayBeAUser_whoMayDoNothingElse() {
+  void replica_mayBeAUser_whoMayDoNothingElse(Wire writer) {
     primary.ask("ACL", "SETUSER", "copier", "on", ">c", "+psync", "+replconf", "+ping");
     primary.ask("ACL", "SETUSER", "default", "-psync", "-replconf");
     replica.ask("CONFIG", "SET", "masteruser", "copier", "masterauth", "c");
-    follow();
-    try (Wire writer = primary.connect()) {
-      writer.ask("SET", "k", "v");
-      assertThat(writer.ask("WAIT", "1", "0")).isEqualTo(":1\r\n");
-    }
+    replica.follow(primary);
+    writer.ask("SET", "k", "v");
+    assertThat(writer.ask("WAIT", "1", "0")).isEqualTo(":1\r\n");
     assertThat(replica.ask("GET", "k")).endsWith("v\r\n");
     assertThat(primary.ask("CLIENT", "LIST", "TYPE", "replica")).contains(" user=copier ");
     assertThat(replica.ask("CLIENT", "LIST", "TYPE", "master")).contains(" user=(superuser) ");
@@ -236,7 +217,7 @@ final class ReplicationTest {
   /// In a cluster it must not take over with old data, and each try to reach the primary would make them young again.
   @Test
   void replica_thatTriesInVain_knowsHowOldItsDataAre() {
-    follow();
+    replica.follow(primary);
     primary.ask("CONFIG", "SET", "requirepass", "secret");
     replica.ask("CLIENT", "KILL", "TYPE", "master");
     replica.await("the link is down", () -> !replica.replication().link().isOnline());
@@ -258,7 +239,7 @@ final class ReplicationTest {
   @Test
   void deadKeys_areHiddenByAReplica_andGoWhenThePrimarySaysSo() {
     primary.ask("DEBUG", "SET-ACTIVE-EXPIRE", "0");
-    follow();
+    replica.follow(primary);
     primary.ask("SET", "k", "v", "PX", "1");
     replica.awaitOffsetOf(primary);
     try (Wire wire = replica.connect()) {
@@ -273,7 +254,7 @@ final class ReplicationTest {
   /// The primary knows nothing of them, so it never says that they go.
   @Test
   void keysOfAWritableReplica_goByThemselves() {
-    follow();
+    replica.follow(primary);
     replica.ask("CONFIG", "SET", "replica-read-only", "no");
     primary.ask("DEBUG", "SET-ACTIVE-EXPIRE", "0");
     primary.ask("SET", "its", "v", "PX", "1");
@@ -291,7 +272,7 @@ final class ReplicationTest {
   @Test
   void replica_isShownWhereItSaysThatItCanBeReached() {
     replica.ask("CONFIG", "SET", "replica-announce-ip", "10.1.2.3", "replica-announce-port", "7");
-    follow();
+    replica.follow(primary);
     assertThat(primary.info("slave0")).startsWith("ip=10.1.2.3,port=7,state=");
   }
 
@@ -299,14 +280,14 @@ final class ReplicationTest {
   void replica_connectsFromTheSourceAddress() {
     assumeTrue(FreePorts.canBind("127.0.0.2"), "this system has only one IPv4 loopback address");
     replica.ask("CONFIG", "SET", "bind-source-addr", "127.0.0.2");
-    follow();
+    replica.follow(primary);
     assertThat(primary.ask("CLIENT", "LIST", "TYPE", "replica")).contains(" addr=127.0.0.2:");
   }
 
   /// It holds what its primary holds, unless it is told to keep to its own limit.
   @Test
   void replica_evictsNobodyByItself_unlessItIsTo() {
-    follow();
+    replica.follow(primary);
     for (int i = 0; i < 100; i++) {
       primary.ask("SET", "k" + i, "x".repeat(10_000));
     }
@@ -321,14 +302,12 @@ final class ReplicationTest {
   }
 
   @Test
-  void wait_countsWhoHasTheWrites() {
+  void wait_countsWhoHasTheWrites(Wire wire) {
     assertThat(primary.ask("WAIT", "0", "0")).isEqualTo(":0\r\n");
-    follow();
-    try (Wire wire = primary.connect()) {
-      wire.ask("SET", "k", "v");
-      assertThat(wire.ask("WAIT", "1", "0")).isEqualTo(":1\r\n");
-      assertThat(wire.ask("WAIT", "2", "10")).isEqualTo(":1\r\n");
-    }
+    replica.follow(primary);
+    wire.ask("SET", "k", "v");
+    assertThat(wire.ask("WAIT", "1", "0")).isEqualTo(":1\r\n");
+    assertThat(wire.ask("WAIT", "2", "10")).isEqualTo(":1\r\n");
     assertThat(replica.ask("WAIT", "1", "0")).startsWith("-ERR WAIT cannot be used with replica");
   }
 
@@ -338,7 +317,7 @@ final class ReplicationTest {
     assertThat(primary.ask("SET", "k", "v"))
         .isEqualTo("-NOREPLICAS Not enough good replicas to write.\r\n");
     assertThat(primary.ask("GET", "k")).isEqualTo("$-1\r\n");
-    follow();
+    replica.follow(primary);
     primary.await(
         "it's in touch", () -> primary.replication().replicas().primary().acknowledged(0) > 0);
     assertThat(primary.ask("SET", "k", "v")).isEqualTo("+OK\r\n");
@@ -349,8 +328,8 @@ final class ReplicationTest {
     try (RunningServer sister = RunningServer.startedNow("repl-diskless-sync-delay", "0")) {
       primary.ask("SET", "a", "1");
       primary.ask("CONFIG", "SET", "repl-ping-replica-period", "3600");
-      follow();
-      follow(sister, primary.port());
+      replica.follow(primary);
+      sister.follow(primary);
       // No PING: no sister must know more than the one that is promoted.
       primary.ask("SET", "b", "2");
       replica.awaitOffsetOf(primary);
@@ -358,8 +337,8 @@ final class ReplicationTest {
       replica.ask("REPLICAOF", "NO", "ONE");
       assertThat(replica.info("master_replid2")).isEqualTo(before);
       assertThat(replica.ask("SET", "c", "3")).isEqualTo("+OK\r\n");
-      follow(sister, replica.port());
-      follow(primary, replica.port());
+      sister.follow(replica);
+      primary.follow(replica);
       assertThat(replica.info("sync_full")).isEqualTo("0");
       assertThat(replica.info("sync_partial_ok")).isEqualTo("2");
       long offset = replica.offset();
@@ -382,38 +361,34 @@ final class ReplicationTest {
   /// Who is cut off can come back and have what is in the backlog: so there is no point in cutting it off as
   /// long as it is not further behind.
   @Test
-  void slowReplica_isCutOff_ifItIsFurtherBehindThanLimitAndBacklogAllow() {
+  void slowReplica_isCutOff_ifItIsFurtherBehindThanLimitAndBacklogAllow(Wire wire) {
     primary.ask("CONFIG", "SET", "client-output-buffer-limit", "replica 100kb 0 0");
     primary.ask("CONFIG", "SET", "repl-backlog-size", "100mb");
     try (FakeReplica slow = new FakeReplica(primary.port())) {
-      try (Wire wire = primary.connect()) {
-        for (int i = 0; i < 30; i++) {
-          wire.ask("SET", "k", "x".repeat(1 << 20));
-        }
-        assertThat(mayStay()).as("30 MB behind, the backlog has 100").isTrue();
-        assertThat(primary.info("connected_slaves")).isEqualTo("1");
-        wire.ask("CONFIG", "SET", "repl-backlog-size", "16384");
-        assertThat(mayStay()).as("the backlog has 16 KB").isFalse();
+      for (int i = 0; i < 30; i++) {
+        wire.ask("SET", "k", "x".repeat(1 << 20));
       }
+      assertThat(mayStay()).as("30 MB behind, the backlog has 100").isTrue();
+      assertThat(primary.info("connected_slaves")).isEqualTo("1");
+      wire.ask("CONFIG", "SET", "repl-backlog-size", "16384");
+      assertThat(mayStay()).as("the backlog has 16 KB").isFalse();
       assertThat(slow.begin()).isNotNegative();
     }
   }
 
   /// `redis-cli --functions-rdb`.
   @Test
-  void toolThatWantsFunctionsOnly_getsNoKey_andIsNoReplica() {
+  void toolThatWantsFunctionsOnly_getsNoKey_andIsNoReplica(Wire tool) {
     String code = "#!lua name=shop\nredis.register_function('sell', function() return 1 end)";
     primary.ask("FUNCTION", "LOAD", code);
     primary.ask("SET", "secret", "pears");
-    try (Wire tool = primary.connect()) {
-      assertThat(tool.ask("REPLCONF", "rdb-filter-only", "keys")).startsWith("-ERR Unsupported ");
-      assertThat(tool.ask("REPLCONF", "rdb-only", "1")).isEqualTo("+OK\r\n");
-      assertThat(tool.ask("REPLCONF", "rdb-filter-only", "functions")).isEqualTo("+OK\r\n");
-      String sent = tool.sendCommand("SYNC").readToEnd();
-      String snapshot = sent.substring(sent.indexOf("REDIS"));
-      assertThat(sent).startsWith("$" + snapshot.length() + "\r\n");
-      assertThat(snapshot).contains("name=shop").doesNotContain("secret");
-    }
+    assertThat(tool.ask("REPLCONF", "rdb-filter-only", "keys")).startsWith("-ERR Unsupported ");
+    assertThat(tool.ask("REPLCONF", "rdb-only", "1")).isEqualTo("+OK\r\n");
+    assertThat(tool.ask("REPLCONF", "rdb-filter-only", "functions")).isEqualTo("+OK\r\n");
+    String sent = tool.sendCommand("SYNC").readToEnd();
+    String snapshot = sent.substring(sent.indexOf("REDIS"));
+    assertThat(sent).startsWith("$" + snapshot.length() + "\r\n");
+    assertThat(snapshot).contains("name=shop").doesNotContain("secret");
     assertThat(primary.info("connected_slaves")).isEqualTo("0");
     assertThat(primary.info("sync_full")).isEqualTo("0");
   }
@@ -452,7 +427,7 @@ final class ReplicationTest {
   @Test
   void oldData_areServedWhileThePrimarysAreLoadedBesideThem() {
     primary.ask("MSET", "a", "1", "b", "2", "c", "3");
-    follow();
+    replica.follow(primary);
     replica.ask("CONFIG", "SET", "replica-read-only", "no");
     replica.ask("MSET", "old", "v", "a", "0");
     replica.ask("CONFIG", "SET", "repl-diskless-load", "swapdb");
@@ -531,10 +506,10 @@ final class ReplicationTest {
   void replicaThatFollowsAnother_keepsItsOwnReplicas() throws IOException {
     try (RunningServer last = RunningServer.startedNow("repl-diskless-sync-delay", "0");
         ServerSocket deaf = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      follow();
-      follow(last, replica.port());
+      replica.follow(primary);
+      last.follow(replica);
       replica.ask("REPLICAOF", "127.0.0.1", "" + deaf.getLocalPort());
-      follow();
+      replica.follow(primary);
       assertThat(primary.info("sync_partial_ok")).isEqualTo("1");
       assertThat(last.onEngine(() -> last.replication().link().isOnline()))
           .as("the link of the last node stays")
@@ -548,7 +523,7 @@ final class ReplicationTest {
 
   @Test
   void messages_reachThoseWhoListenAtAReplica() {
-    follow();
+    replica.follow(primary);
     try (Wire listener = replica.connect()) {
       listener.ask("SUBSCRIBE", "news");
       primary.ask("PUBLISH", "news", "hello");
@@ -571,7 +546,7 @@ final class ReplicationTest {
 
   @Test
   void clientList_showsNodes() {
-    follow();
+    replica.follow(primary);
     assertThat(primary.ask("CLIENT", "LIST", "TYPE", "replica")).contains(" flags=S ");
     assertThat(replica.ask("CLIENT", "LIST", "TYPE", "master")).contains(" flags=M ");
     assertThat(primary.ask("ROLE")).contains("master").contains("" + replica.port());
@@ -582,7 +557,7 @@ final class ReplicationTest {
 
   @Test
   void failover_handsOverWithoutLosingAWrite() {
-    follow();
+    replica.follow(primary);
     primary.ask("SET", "k", "v");
     assertThat(primary.ask("FAILOVER")).isEqualTo("+OK\r\n");
     primary.await("it follows", () -> primary.replication().follows());
@@ -593,35 +568,31 @@ final class ReplicationTest {
     assertThat(replica.info("sync_full")).isEqualTo("0");
     assertThat(primary.info("sync_full")).isEqualTo("1");
     assertThat(primary.info("master_failover_state")).isEqualTo("no-failover");
-    primary.awaitOffsetOf(replica);
-    assertThat(primary.digest()).isEqualTo(replica.digest());
+    primary.assertInSyncWith(replica);
   }
 
   /// Writes are held meanwhile, and let go when it is given up.
   @Test
-  void failover_toWhomDoesNotAnswer_endsInTime() throws IOException {
-    try (Wire deaf = primary.connect();
-        Wire writer = primary.connect()) {
-      deaf.ask("REPLCONF", "listening-port", "7777", "capa", "eof");
-      deaf.send("*3\r\n$5\r\nPSYNC\r\n$1\r\n?\r\n$2\r\n-1\r\n");
-      primary.await(
-          "it's there", () -> !primary.replication().replicas().primary().replicas().isEmpty());
-      assertThat(primary.ask("FAILOVER", "TO", "127.0.0.1", "7777"))
-          .isEqualTo("-ERR FAILOVER target replica is not online.\r\n");
-      assertThat(primary.ask("FAILOVER", "TO", "127.0.0.1", "7778"))
-          .isEqualTo("-ERR FAILOVER target HOST and PORT is not a replica.\r\n");
-      assertThat(primary.ask("FAILOVER", "TIMEOUT", "100")).isEqualTo("+OK\r\n");
-      writer.sendCommand("SET", "k", "v");
-      assertThat(writer.reply()).isEqualTo("+OK\r\n");
-      assertThat(primary.info("master_failover_state")).isEqualTo("no-failover");
-      assertThat(primary.ask("FAILOVER")).isEqualTo("+OK\r\n");
-      assertThat(primary.ask("FAILOVER")).isEqualTo("-ERR FAILOVER already in progress.\r\n");
-      assertThat(primary.info("master_failover_state")).isEqualTo("waiting-for-sync");
-      writer.sendCommand("SET", "k", "w");
-      assertThat(primary.ask("FAILOVER", "ABORT")).isEqualTo("+OK\r\n");
-      assertThat(writer.reply()).isEqualTo("+OK\r\n");
-      assertThat(primary.ask("FAILOVER", "ABORT")).isEqualTo("-ERR No failover in progress.\r\n");
-    }
+  void failover_toWhomDoesNotAnswer_endsInTime(Wire deaf, Wire writer) throws IOException {
+    deaf.ask("REPLCONF", "listening-port", "7777", "capa", "eof");
+    deaf.send("*3\r\n$5\r\nPSYNC\r\n$1\r\n?\r\n$2\r\n-1\r\n");
+    primary.await(
+        "it's there", () -> !primary.replication().replicas().primary().replicas().isEmpty());
+    assertThat(primary.ask("FAILOVER", "TO", "127.0.0.1", "7777"))
+        .isEqualTo("-ERR FAILOVER target replica is not online.\r\n");
+    assertThat(primary.ask("FAILOVER", "TO", "127.0.0.1", "7778"))
+        .isEqualTo("-ERR FAILOVER target HOST and PORT is not a replica.\r\n");
+    assertThat(primary.ask("FAILOVER", "TIMEOUT", "100")).isEqualTo("+OK\r\n");
+    writer.sendCommand("SET", "k", "v");
+    assertThat(writer.reply()).isEqualTo("+OK\r\n");
+    assertThat(primary.info("master_failover_state")).isEqualTo("no-failover");
+    assertThat(primary.ask("FAILOVER")).isEqualTo("+OK\r\n");
+    assertThat(primary.ask("FAILOVER")).isEqualTo("-ERR FAILOVER already in progress.\r\n");
+    assertThat(primary.info("master_failover_state")).isEqualTo("waiting-for-sync");
+    writer.sendCommand("SET", "k", "w");
+    assertThat(primary.ask("FAILOVER", "ABORT")).isEqualTo("+OK\r\n");
+    assertThat(writer.reply()).isEqualTo("+OK\r\n");
+    assertThat(primary.ask("FAILOVER", "ABORT")).isEqualTo("-ERR No failover in progress.\r\n");
   }
 
   /// A primary that dies in the middle of its snapshot.
@@ -642,12 +613,11 @@ final class ReplicationTest {
 
   /// The other node is the primary as soon as it has answered. Whatever becomes of its snapshot, there must not be two.
   @Test
-  void failover_isDone_whenTheOtherNodeBeginsToSendItsData() throws IOException {
+  void failover_isDone_whenTheOtherNodeBeginsToSendItsData(Wire target) throws IOException {
     // The target says only once what it has: with a PING behind that it would never take over.
     primary.ask("CONFIG", "SET", "repl-ping-replica-period", "3600");
-    follow();
-    try (FakePrimary fake = new FakePrimary();
-        Wire target = primary.connect()) {
+    replica.follow(primary);
+    try (FakePrimary fake = new FakePrimary()) {
       int port = fake.port();
       target.ask("REPLCONF", "listening-port", "" + port, "capa", "eof");
       target.sendCommand("PSYNC", stream(primary), "" + (primary.offset() + 1));

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.server.testing.FreePorts;
 import dev.rediscover.server.testing.RunningServer;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -18,23 +18,16 @@ final class RestartedNodeTest {
   @TempDir private Path primaryFolder;
   @TempDir private Path replicaFolder;
 
-  private RunningServer primary;
-  private RunningServer replica;
+  @AutoClose private RunningServer primary;
+  @AutoClose private RunningServer replica;
 
   @BeforeEach
   void start() {
     primary = start(primaryFolder, FreePorts.next(), "repl-ping-replica-period", "3600");
     replica = start(replicaFolder, FreePorts.next());
-    replica.ask("REPLICAOF", "127.0.0.1", "" + primary.port());
-    replica.awaitLink();
+    replica.follow(primary);
     primary.ask("SET", "a", "1");
     replica.awaitOffsetOf(primary);
-  }
-
-  @AfterEach
-  void stop() {
-    primary.close();
-    replica.close();
   }
 
   private static RunningServer start(Path folder, int port, String... more) {
@@ -54,11 +47,6 @@ final class RestartedNodeTest {
     replica.awaitLink();
   }
 
-  private void expectSame() {
-    replica.awaitOffsetOf(primary);
-    assertThat(replica.ask("DEBUG", "DIGEST")).isEqualTo(primary.ask("DEBUG", "DIGEST"));
-  }
-
   @Test
   void primary_thatWasRestarted_needsNoSnapshotForItsReplicas() {
     String before = primary.info("master_replid");
@@ -68,7 +56,7 @@ final class RestartedNodeTest {
     assertThat(primary.info("master_replid2")).isEqualTo(before);
     assertThat(primary.info("second_repl_offset")).isEqualTo("" + (Long.parseLong(offset) + 1));
     primary.ask("SET", "b", "2");
-    expectSame();
+    replica.assertInSyncWith(primary);
     assertThat(primary.info("sync_full")).isEqualTo("0");
     assertThat(primary.info("sync_partial_ok")).isEqualTo("1");
   }
@@ -80,7 +68,7 @@ final class RestartedNodeTest {
     primary.ask("SET", "lost", "1");
     replica.awaitOffsetOf(primary);
     restartPrimary();
-    expectSame();
+    replica.assertInSyncWith(primary);
     assertThat(replica.ask("EXISTS", "lost")).isEqualTo(":0\r\n");
     assertThat(primary.info("sync_full")).isEqualTo("1");
   }
@@ -93,7 +81,7 @@ final class RestartedNodeTest {
     replica.awaitOffsetOf(primary);
     primary.ask("SAVE");
     restartPrimary();
-    expectSame();
+    replica.assertInSyncWith(primary);
     assertThat(replica.ask("DBSIZE")).as("keys of the replica").isEqualTo(":1\r\n");
     assertThat(primary.info("sync_full")).isEqualTo("0");
   }
@@ -107,7 +95,7 @@ final class RestartedNodeTest {
     primary.ask("SET", "b", "2");
     replica = start(replicaFolder, port, "replicaof", "127.0.0.1 " + primary.port());
     replica.awaitLink();
-    expectSame();
+    replica.assertInSyncWith(primary);
     assertThat(primary.info("sync_full")).isEqualTo("1");
     assertThat(primary.info("sync_partial_ok")).isEqualTo("1");
   }

@@ -7,6 +7,7 @@ import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.RunningServer;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -23,9 +24,9 @@ class WaitOwnWriteTest {
   static final RunningServer REPLICA =
       new RunningServer("repl-diskless-load", "swapdb").withMovingClock();
 
-  private Wire client;
-  private Wire other;
-  private Wire replica;
+  @AutoClose private Wire client;
+  @AutoClose private Wire other;
+  @AutoClose private Wire replica;
 
   @BeforeEach
   void writeAndPauseReplica() {
@@ -33,7 +34,7 @@ class WaitOwnWriteTest {
     other = PRIMARY.connect();
     replica = REPLICA.connect();
     replica.ask("REPLICAOF", "127.0.0.1", "" + PRIMARY.port());
-    REPLICA.await("the link is up", () -> REPLICA.replication().link().isOnline());
+    REPLICA.awaitLink();
     client.ask("SET", "own", "1");
     assertThat(client.ask("WAIT", "1", "0")).isEqualTo(":1\r\n");
     replica.ask("CLIENT", "PAUSE", "600000", "WRITE");
@@ -42,9 +43,6 @@ class WaitOwnWriteTest {
   @AfterEach
   void unpause() {
     replica.ask("CLIENT", "UNPAUSE");
-    client.close();
-    other.close();
-    replica.close();
   }
 
   @Test

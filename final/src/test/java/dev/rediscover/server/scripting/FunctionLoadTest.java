@@ -38,18 +38,16 @@ final class FunctionLoadTest {
 
   /// A snapshot keeps the list of libraries from its start.
   @Test
-  void laterLoads_leaveEarlierListsUnchanged() {
+  void laterLoads_leaveEarlierListsUnchanged(Wire wire) {
     List<List<Slice>> lists = new ArrayList<>();
     List<Slice> codes = new ArrayList<>();
-    try (Wire wire = server.connect()) {
-      for (int i = 0; i < 10; i++) {
-        wire.ask("FUNCTION", "LOAD", counter("f" + i));
-        codes.add(Slice.of(counter("f" + i)));
-        lists.add(server.onEngine(() -> server.node().engine.databases().libraries()));
-      }
-      wire.ask("FUNCTION", "DELETE", "f9");
-      wire.ask("FUNCTION", "LOAD", counter("other"));
+    for (int i = 0; i < 10; i++) {
+      wire.ask("FUNCTION", "LOAD", counter("f" + i));
+      codes.add(Slice.of(counter("f" + i)));
+      lists.add(server.onEngine(() -> server.node().engine.databases().libraries()));
     }
+    wire.ask("FUNCTION", "DELETE", "f9");
+    wire.ask("FUNCTION", "LOAD", counter("other"));
     for (int i = 0; i < 10; i++) {
       assertThat(lists.get(i)).isEqualTo(codes.subList(0, i + 1));
     }

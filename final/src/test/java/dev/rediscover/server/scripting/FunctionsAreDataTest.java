@@ -55,13 +55,12 @@ final class FunctionsAreDataTest {
       load(wire);
       assertThat(wire.ask("SAVE")).isEqualTo("+OK\r\n");
     }
-    try (RunningServer ours = RunningServer.startedNow("dir", folder.toString());
-        Wire wire = ours.connect()) {
+    try (RunningServer ours = RunningServer.startedNow("dir", folder.toString())) {
       assertThat(ours.info("number_of_libraries")).isEqualTo("1");
       assertThere(ours.port());
-      wire.ask("FUNCTION", "FLUSH");
-      assertThat(wire.ask("DEBUG", "RELOAD")).isEqualTo("+OK\r\n");
-      assertThat(wire.ask("FUNCTION", "LIST")).isEqualTo("*0\r\n");
+      ours.ask("FUNCTION", "FLUSH");
+      assertThat(ours.ask("DEBUG", "RELOAD")).isEqualTo("+OK\r\n");
+      assertThat(ours.ask("FUNCTION", "LIST")).isEqualTo("*0\r\n");
     }
   }
 
@@ -75,10 +74,9 @@ final class FunctionsAreDataTest {
         Wire wire = first.connect()) {
       load(wire);
     }
-    try (RunningServer second = RunningServer.startedNow(settings);
-        Wire wire = second.connect()) {
+    try (RunningServer second = RunningServer.startedNow(settings)) {
       assertThere(second.port());
-      wire.ask("BGREWRITEAOF");
+      second.ask("BGREWRITEAOF");
       second.awaitIdle();
     }
     try (RunningServer third = RunningServer.startedNow(settings)) {

@@ -35,8 +35,7 @@ final class LuaTemporaryDirectoryTest {
   void onAnotherProcessor_scriptsNameIt_andOtherCommandsWork(@TempDir Path data)
       throws IOException {
     List<String> environment = List.of("env", "JAVA_TOOL_OPTIONS=-Dos.arch=sparc");
-    try (ServerProcess server =
-            ServerProcess.startIn(environment, data);
+    try (ServerProcess server = ServerProcess.startIn(environment, data);
         Wire wire = server.connect()) {
       assertThat(wire.ask("EVAL", "return 1", "0"))
           .startsWith(UNAVAILABLE)
@@ -50,10 +49,9 @@ final class LuaTemporaryDirectoryTest {
   void withoutTheDirectory_scriptsFailClearly_andWorkOnceItExists(@TempDir Path root)
       throws IOException {
     String data = Files.createDirectory(root.resolve("data")).toString();
-    try (RunningServer server = RunningServer.started("dir", data);
-        Wire wire = server.connect()) {
-      wire.ask("FUNCTION", "LOAD", library("saved"));
-      assertThat(wire.ask("SAVE")).isEqualTo("+OK\r\n");
+    try (RunningServer server = RunningServer.started("dir", data)) {
+      server.ask("FUNCTION", "LOAD", library("saved"));
+      assertThat(server.ask("SAVE")).isEqualTo("+OK\r\n");
     }
     // A file in the way stops root too, and Netty would create a missing directory.
     Path temporary = Files.createFile(root.resolve("tmp"));

@@ -6,10 +6,12 @@ import dev.rediscover.engine.admission.MemoryCeiling;
 import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.RaftGroup;
 import dev.rediscover.server.testing.RunningServer;
+import dev.rediscover.server.testing.Settings;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +28,8 @@ final class ScriptEvictionTest {
   private static final String ONE = "e0e1f9fabfc9d4800c877a703b823ac0578ff8db";
 
   private static final String TWO = "7f923f79fe76194c868d7e1d0820de36700eb649";
+
+  @RegisterExtension final RunningServer server = new RunningServer();
 
   private static void write(Wire wire, int keys) {
     for (int i = 0; i < keys; i++) {
@@ -55,11 +59,6 @@ final class ScriptEvictionTest {
     }
   }
 
-  private static void setCeiling(RunningServer server, long bytes) {
-    server.runOnEngine(
-        () -> server.node().engine.budget().setCeiling(MemoryCeiling.fixed(bytes, 1 << 20)));
-  }
-
   @ParameterizedTest
   @CsvSource({
     "allkeys-lru, 20mb, 40000, 100",
@@ -68,30 +67,27 @@ final class ScriptEvictionTest {
     "noeviction, 3mb, 4000, 100"
   })
   void maxmemory_evictsScriptsFirst(String policy, String limit, int count, int bytes) {
-    try (var server = RunningServer.started("maxmemory", limit, "maxmemory-policy", policy)) {
-      assertScriptsGoFirst(server, count, bytes);
+    try (var limited = RunningServer.started("maxmemory", limit, "maxmemory-policy", policy)) {
+      assertScriptsGoFirst(limited, count, bytes);
     }
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"allkeys-lru", "noeviction"})
   void ceiling_evictsScriptsFirst(String policy) {
-    try (var server = RunningServer.started("maxmemory-policy", policy)) {
-      setCeiling(server, 8 << 20);
-      assertScriptsGoFirst(server, 100, 100_000);
+    try (var limited = RunningServer.started("maxmemory-policy", policy)) {
+      limited.setCeiling(MemoryCeiling.fixed(8 << 20, 1 << 20));
+      assertScriptsGoFirst(limited, 100, 100_000);
     }
   }
 
   @Test
-  void writesThatReachTheCeiling_evictScripts() {
-    try (var server = RunningServer.started();
-        Wire wire = server.connect()) {
-      evalDifferentTexts(wire, 40, 50_000);
-      assertThat(server.info("evicted_scripts")).isEqualTo("0");
-      setCeiling(server, 8 << 20);
+  void writesThatReachTheCeiling_evictScripts(Wire wire) {
+    evalDifferentTexts(wire, 40, 50_000);
+    assertThat(server.info("evicted_scripts")).isEqualTo("0");
+    server.setCeiling(MemoryCeiling.fixed(8 << 20, 1 << 20));
 
-      write(wire, 5 * KEYS);
-    }
+    write(wire, 5 * KEYS);
   }
 
   @Test
@@ -103,55 +99,47 @@ final class ScriptEvictionTest {
   }
 
   @Test
-  void replica_whichEvictsNoKeys_boundsItsScripts() {
-    try (var server = RunningServer.started();
-        Wire wire = server.connect()) {
-      setCeiling(server, 64 << 20);
-      server.runOnEngine(() -> server.node().engine.housekeeping().follow(true));
+  void replica_whichEvictsNoKeys_boundsItsScripts(Wire wire) {
+    server.setCeiling(MemoryCeiling.fixed(64 << 20, 1 << 20));
+    server.runOnEngine(() -> server.node().engine.housekeeping().follow(true));
 
-      evalDifferentTexts(wire, 40, 100_000);
+    evalDifferentTexts(wire, 40, 100_000);
 
-      assertThat(Long.parseLong(server.info("used_memory_scripts_eval"))).isLessThan(2 << 20);
-    }
+    assertThat(Long.parseLong(server.info("used_memory_scripts_eval"))).isLessThan(2 << 20);
   }
 
   @Test
-  void fullCache_keepsLoadedAndRecentlyUsedScripts() {
-    try (var server = RunningServer.started("maxmemory", "2mb", "maxmemory-policy", "allkeys-lru");
-        Wire wire = server.connect()) {
-      wire.ask("EVAL", "return 1", "0");
-      wire.ask("SCRIPT", "LOAD", "return 1");
-      wire.ask("EVAL", "return 2", "0");
-      for (int round = 0; round < 3; round++) {
-        evalDifferentTexts(wire, 400, round);
-        write(wire, 3 * KEYS);
-        assertThat(wire.ask("EVALSHA", TWO, "0")).isEqualTo(":2\r\n");
-      }
-
-      assertThat(wire.ask("EVALSHA", ONE, "0")).isEqualTo(":1\r\n");
-      assertThat(server.info("number_of_cached_scripts")).isEqualTo("501");
+  @Settings({"maxmemory", "2mb", "maxmemory-policy", "allkeys-lru"})
+  void fullCache_keepsLoadedAndRecentlyUsedScripts(Wire wire) {
+    wire.ask("EVAL", "return 1", "0");
+    wire.ask("SCRIPT", "LOAD", "return 1");
+    wire.ask("EVAL", "return 2", "0");
+    for (int round = 0; round < 3; round++) {
+      evalDifferentTexts(wire, 400, round);
+      write(wire, 3 * KEYS);
+      assertThat(wire.ask("EVALSHA", TWO, "0")).isEqualTo(":2\r\n");
     }
+
+    assertThat(wire.ask("EVALSHA", ONE, "0")).isEqualTo(":1\r\n");
+    assertThat(server.info("number_of_cached_scripts")).isEqualTo("501");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"EVAL", "FCALL"})
-  void garbage_goesBeforeAKey(String command) {
+  @Settings({"maxmemory-policy", "allkeys-lru"})
+  void garbage_goesBeforeAKey(String command, Wire wire) {
     String body = "local t = {} for i = 1, 9000 do t[i] = {} end return #t";
-    try (var server = RunningServer.started("maxmemory-policy", "allkeys-lru");
-        Wire wire = server.connect()) {
-      write(wire, KEYS);
-      wire.ask("EVAL", "return 1", "0");
-      wire.ask(
-          "FUNCTION",
-          "LOAD",
-          "#!lua name=lib\nredis.register_function('f', function() " + body + " end)");
-      long limit = Long.parseLong(server.info("used_memory")) + 200_000;
-      wire.ask("CONFIG", "SET", "maxmemory", "" + limit);
+    write(wire, KEYS);
+    wire.ask("EVAL", "return 1", "0");
+    wire.ask(
+        "FUNCTION",
+        "LOAD",
+        "#!lua name=lib\nredis.register_function('f', function() " + body + " end)");
+    long limit = Long.parseLong(server.info("used_memory")) + 200_000;
+    wire.ask("CONFIG", "SET", "maxmemory", "" + limit);
 
-      assertThat(wire.ask(command, command.equals("EVAL") ? body : "f", "0"))
-          .isEqualTo(":9000\r\n");
+    assertThat(wire.ask(command, command.equals("EVAL") ? body : "f", "0")).isEqualTo(":9000\r\n");
 
-      assertThat(wire.ask("DBSIZE")).isEqualTo(":" + KEYS + "\r\n");
-    }
+    assertThat(wire.ask("DBSIZE")).isEqualTo(":" + KEYS + "\r\n");
   }
 }

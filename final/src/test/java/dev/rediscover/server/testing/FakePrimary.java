@@ -71,6 +71,12 @@ public final class FakePrimary implements AutoCloseable {
     say(FULL_RESYNC + "$" + rdb.length() + "\r\n" + rdb);
   }
 
+  /// Sends a snapshot, and waits until the replica has acknowledged it.
+  public void synchronize(String rdb) throws IOException {
+    sendSnapshot(rdb);
+    readCommand();
+  }
+
   /// Answers PSYNC with a snapshot that ends with an EOF mark.
   public void sendMarkedSnapshot(String rdb) throws IOException {
     say(FULL_RESYNC + "$EOF:" + MARK + "\r\n" + rdb + MARK);

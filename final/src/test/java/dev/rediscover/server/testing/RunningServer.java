@@ -157,8 +157,9 @@ public final class RunningServer
       }
     }
     LongSupplier time = () -> moves ? System.currentTimeMillis() : clock.getAsLong();
-var environment = new Environment(time, uptime, disk, () -> death.set("exit"), death::set, isEmbedded);
-server = Unchecked.get(() -> ServerInternals.start(config, environment));
+    var environment =
+        new Environment(time, uptime, disk, () -> death.set("exit"), death::set, isEmbedded);
+    server = Unchecked.get(() -> ServerInternals.start(config, environment));
   }
 
   public int port() {
@@ -263,6 +264,12 @@ server = Unchecked.get(() -> ServerInternals.start(config, environment));
     assertThat(ask("REPLICAOF", "127.0.0.1", "" + primaryPort)).isEqualTo("+OK\r\n");
   }
 
+  /// Sends REPLICAOF, and waits for the link.
+  public void follow(RunningServer primary) {
+    replicate(primary.port());
+    awaitLink();
+  }
+
   public void awaitLink() {
     await("the link is up", () -> replication().link().isOnline());
   }
@@ -271,6 +278,12 @@ server = Unchecked.get(() -> ServerInternals.start(config, environment));
   public void awaitOffsetOf(RunningServer primary) {
     long offset = primary.offset();
     await("the replica catches up", () -> replication().stream().offset() >= offset);
+  }
+
+  /// Waits for the current offset of `primary`, and asserts that their digests are equal.
+  public void assertInSyncWith(RunningServer primary) {
+    awaitOffsetOf(primary);
+    assertThat(digest()).as("the replica's digest").isEqualTo(primary.digest());
   }
 
   /// Hears all members of its group but these.
@@ -288,11 +301,11 @@ server = Unchecked.get(() -> ServerInternals.start(config, environment));
     await("the server exits", () -> "exit".equals(death()));
   }
 
-/// Waits until the process would have ended, and returns [#death()].
-public String awaitDeath() {
-Poll.until("the server stops", () -> death() != null);
-return death();
-}
+  /// Waits until the process would have ended, and returns [#death()].
+  public String awaitDeath() {
+    Poll.until("the server stops", () -> death() != null);
+    return death();
+  }
 
   public void awaitClients(int count) {
     await(count + " clients are connected", () -> node().clients.size() == count);

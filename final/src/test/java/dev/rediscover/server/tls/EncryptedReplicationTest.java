@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.lessons.fixture.RealRedis;
-import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.Certificate;
 import dev.rediscover.server.testing.ClusterFolder;
 import dev.rediscover.server.testing.FreePorts;
@@ -135,8 +134,7 @@ final class EncryptedReplicationTest {
       last.replicate(middlePort);
       last.awaitLink();
       first.ask("SET", "k", "w");
-      last.awaitOffsetOf(first);
-      assertThat(last.ask("DEBUG", "DIGEST")).isEqualTo(first.ask("DEBUG", "DIGEST"));
+      last.assertInSyncWith(first);
     }
   }
 
@@ -146,11 +144,10 @@ final class EncryptedReplicationTest {
             RunningServer.started(
                 "tls-replication", "yes", "tls-cert-file", primarys.certificate().toString()))
         .hasStackTraceContaining("'tls-replication' needs 'tls-ca-cert-file'");
-    try (RunningServer server = RunningServer.started();
-        Wire wire = server.connect()) {
-      assertThat(wire.ask("CONFIG", "SET", "tls-replication", "yes"))
+    try (RunningServer server = RunningServer.started()) {
+      assertThat(server.ask("CONFIG", "SET", "tls-replication", "yes"))
           .contains("'tls-replication' needs 'tls-ca-cert-file'");
-      assertThat(wire.ask("CONFIG", "GET", "tls-replication")).contains("no");
+      assertThat(server.ask("CONFIG", "GET", "tls-replication")).contains("no");
     }
   }
 }

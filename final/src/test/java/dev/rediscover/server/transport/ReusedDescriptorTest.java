@@ -33,9 +33,7 @@ final class ReusedDescriptorTest {
         });
 
         assertThat(admin.reply()).isEqualTo("+OK\r\n");
-        try (Wire primary = next.connect()) {
-          assertThat(primary.ask("WAIT", "1", "0")).isEqualTo(":1\r\n");
-        }
+        assertThat(next.ask("WAIT", "1", "0")).isEqualTo(":1\r\n");
       }
     }
   }

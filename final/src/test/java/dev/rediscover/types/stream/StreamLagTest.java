@@ -53,28 +53,26 @@ final class StreamLagTest {
   }
 
   @Test
-  void knownLag_isTheNumberOfUndeliveredEntries() {
+  void knownLag_isTheNumberOfUndeliveredEntries(Wire wire) {
     Random random = new Random(23);
     int known = 0;
-    try (Wire wire = server.connect()) {
-      run(wire, "XGROUP CREATE s g 0 MKSTREAM");
-      int last = 0;
-      for (int step = 0; step < 1_000; step++) {
-        run(
-            wire,
-            switch (random.nextInt(8)) {
-              case 0 -> "XTRIM s MAXLEN " + random.nextInt(5);
-              case 1 -> "XDEL s " + Math.max(1, last - random.nextInt(5));
-              case 2, 3 -> "XREADGROUP GROUP g c COUNT " + random.nextInt(1, 4) + " STREAMS s >";
-              default -> "XADD s " + ++last + " f v";
-            });
-        String lag = field(wire, "lag");
-        if (!lag.equals("nil")) {
-          known++;
-          assertThat(wire.ask("XRANGE", "s", "(" + field(wire, "last-delivered-id"), "+"))
-              .as("step %d", step)
-              .startsWith("*" + lag + "\r\n");
-        }
+    run(wire, "XGROUP CREATE s g 0 MKSTREAM");
+    int last = 0;
+    for (int step = 0; step < 1_000; step++) {
+      run(
+          wire,
+          switch (random.nextInt(8)) {
+            case 0 -> "XTRIM s MAXLEN " + random.nextInt(5);
+            case 1 -> "XDEL s " + Math.max(1, last - random.nextInt(5));
+            case 2, 3 -> "XREADGROUP GROUP g c COUNT " + random.nextInt(1, 4) + " STREAMS s >";
+            default -> "XADD s " + ++last + " f v";
+          });
+      String lag = field(wire, "lag");
+      if (!lag.equals("nil")) {
+        known++;
+        assertThat(wire.ask("XRANGE", "s", "(" + field(wire, "last-delivered-id"), "+"))
+            .as("step %d", step)
+            .startsWith("*" + lag + "\r\n");
       }
     }
     assertThat(known).isGreaterThan(500);

@@ -8,6 +8,7 @@ import dev.rediscover.bytes.Slice;
 import dev.rediscover.lessons.fixture.RealRedis;
 import dev.rediscover.lessons.fixture.WaitLimit;
 import dev.rediscover.lessons.fixture.Wire;
+import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.rdb.PayloadSlices;
 import dev.rediscover.server.testing.RunningServer;
 import dev.rediscover.store.Keyspace;
@@ -15,8 +16,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,9 +30,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class MigrateTest {
   private static final String MILLIS = "5000";
 
+  /// A test's `Wire` parameters are connected to this server.
   @RegisterExtension static final RunningServer HERE = new RunningServer().withMovingClock();
-  @RegisterExtension static final RunningServer THERE = new RunningServer().withMovingClock();
+
+  @AutoClose static final RunningServer THERE = RunningServer.startedNow();
   @RegisterExtension static final RealRedis REDIS = new RealRedis();
+
+  /// A server that accepts connections and says only what it's told to.
+  @AutoClose
+  private final ServerSocket mute =
+      Unchecked.get(() -> new ServerSocket(0, 10, InetAddress.getLoopbackAddress()));
 
   @BeforeEach
   void empty() {
@@ -43,11 +51,6 @@ final class MigrateTest {
   private static String migrate(int from, int to, String key, String... options) {
     String[] first = {"MIGRATE", "127.0.0.1", "" + to, key, "0", MILLIS};
     return ask(from, concat(first, options));
-  }
-
-  /// A server that accepts connections and says only what it's told to.
-  private static ServerSocket mute() throws IOException {
-    return new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
   }
 
   private static void readUntil(Socket socket, String text) throws IOException {
@@ -107,13 +110,11 @@ final class MigrateTest {
   }
 
   @Test
-  void password_isInNoLog() {
-    try (Wire wire = HERE.connect()) {
-      wire.ask("CONFIG", "SET", "slowlog-log-slower-than", "0");
-      wire.ask("MIGRATE", "h", "1", "no", "0", "1", "AUTH2", "me", "secret");
-      assertThat(wire.ask("SLOWLOG", "GET")).contains("AUTH2").doesNotContain("secret");
-      wire.ask("CONFIG", "SET", "slowlog-log-slower-than", "10000");
-    }
+  void password_isInNoLog(Wire wire) {
+    wire.ask("CONFIG", "SET", "slowlog-log-slower-than", "0");
+    wire.ask("MIGRATE", "h", "1", "no", "0", "1", "AUTH2", "me", "secret");
+    assertThat(wire.ask("SLOWLOG", "GET")).contains("AUTH2").doesNotContain("secret");
+    wire.ask("CONFIG", "SET", "slowlog-log-slower-than", "10000");
   }
 
   @Test
@@ -170,28 +171,21 @@ final class MigrateTest {
   }
 
   @Test
-  void writes_toAKeyOnItsWay_wait_whileItIsRead_andOthersAreServed() throws IOException {
-    try (ServerSocket target = mute();
-        Wire mover = HERE.connect();
-        Wire writer = HERE.connect();
-        Wire flusher = HERE.connect();
-        Wire reader = HERE.connect()) {
-      reader.ask("SET", "k", "v");
-      mover.sendCommand("MIGRATE", "127.0.0.1", "" + target.getLocalPort(), "k", "0", MILLIS);
-      try (Socket there = target.accept()) {
-        say(there, "+OK\r\n");
-        readUntil(there, "RESTORE");
-        writer.sendCommand("APPEND", "k", "w");
-        flusher.sendCommand("FLUSHALL");
-        assertThat(reader.ask("GET", "k")).contains("v");
-        assertThat(reader.ask("SET", "other", "x")).isEqualTo("+OK\r\n");
-        HERE.await("both wait", () -> HERE.node().clients.held() == 3);
-        say(there, "+OK\r\n");
-        assertThat(mover.reply()).isEqualTo("+OK\r\n");
-        // The key is gone, so this one makes it anew.
-        assertThat(writer.reply()).isEqualTo(":1\r\n");
-        assertThat(flusher.reply()).isEqualTo("+OK\r\n");
-      }
+  void writes_toAKeyOnItsWay_wait_whileItIsRead_andOthersAreServed(
+      Wire mover, Wire writer, Wire flusher, Wire reader) throws IOException {
+    reader.ask("SET", "k", "v");
+    mover.sendCommand("MIGRATE", "127.0.0.1", "" + mute.getLocalPort(), "k", "0", MILLIS);
+    try (Socket there = accept("RESTORE")) {
+      writer.sendCommand("APPEND", "k", "w");
+      flusher.sendCommand("FLUSHALL");
+      assertThat(reader.ask("GET", "k")).contains("v");
+      assertThat(reader.ask("SET", "other", "x")).isEqualTo("+OK\r\n");
+      HERE.await("both wait", () -> HERE.node().clients.held() == 3);
+      say(there, "+OK\r\n");
+      assertThat(mover.reply()).isEqualTo("+OK\r\n");
+      // The key is gone, so this one makes it anew.
+      assertThat(writer.reply()).isEqualTo(":1\r\n");
+      assertThat(flusher.reply()).isEqualTo("+OK\r\n");
     }
   }
 
@@ -203,76 +197,55 @@ final class MigrateTest {
         "EVAL \"#!lua\\nreturn redis.call('INCR', 'k')\" 1 other",
         "MULTI\r\nEVAL \"return redis.call('INCR', 'k')\" 0\r\nEXEC"
       })
-  void scriptThatMayWrite_waitsForAKeyInTransit(String request) throws IOException {
-    try (ServerSocket target = mute();
-        Wire mover = HERE.connect();
-        Wire writer = HERE.connect()) {
-      mover.ask("SET", "k", "41");
-      mover.sendCommand("MIGRATE", "127.0.0.1", "" + target.getLocalPort(), "k", "0", "60000");
-      try (Socket there = target.accept()) {
-        say(there, "+OK\r\n");
-        readUntil(there, "RESTORE");
-        writer.send(request + "\r\nPING\r\n");
-        HERE.await("the script waits", () -> HERE.node().clients.held() == 2);
-        say(there, "+OK\r\n");
-        assertThat(mover.reply()).isEqualTo("+OK\r\n");
-        assertThat(writer.readUntil("+PONG\r\n")).contains(":1\r\n");
-      }
+  void scriptThatMayWrite_waitsForAKeyInTransit(String request, Wire mover, Wire writer)
+      throws IOException {
+    mover.ask("SET", "k", "41");
+    mover.sendCommand("MIGRATE", "127.0.0.1", "" + mute.getLocalPort(), "k", "0", "60000");
+    try (Socket there = accept("RESTORE")) {
+      writer.send(request + "\r\nPING\r\n");
+      HERE.await("the script waits", () -> HERE.node().clients.held() == 2);
+      say(there, "+OK\r\n");
+      assertThat(mover.reply()).isEqualTo("+OK\r\n");
+      assertThat(writer.readUntil("+PONG\r\n")).contains(":1\r\n");
     }
   }
 
   @Test
-  void elementForAListOnItsWay_waits() throws IOException {
-    try (ServerSocket target = mute();
-        Wire mover = HERE.connect();
-        Wire waiter = HERE.connect();
-        Wire other = HERE.connect()) {
-      other.ask("RPUSH", "to", "first");
-      waiter.sendCommand("BLMOVE", "from", "to", "LEFT", "RIGHT", "0");
-      HERE.await("it waits", () -> HERE.node().clients.held() == 1);
-      mover.sendCommand("MIGRATE", "127.0.0.1", "" + target.getLocalPort(), "to", "0", MILLIS);
-      try (Socket there = target.accept()) {
-        say(there, "+OK\r\n");
-        readUntil(there, "RESTORE");
-        assertThat(other.ask("RPUSH", "from", "second")).isEqualTo(":1\r\n");
-        assertThat(other.ask("LRANGE", "to", "0", "-1")).isEqualTo("*1\r\n$5\r\nfirst\r\n");
-        say(there, "+OK\r\n");
-        assertThat(mover.reply()).isEqualTo("+OK\r\n");
-        assertThat(waiter.reply()).isEqualTo("$6\r\nsecond\r\n");
-        assertThat(other.ask("LRANGE", "to", "0", "-1")).isEqualTo("*1\r\n$6\r\nsecond\r\n");
-      }
+  void elementForAListOnItsWay_waits(Wire mover, Wire waiter, Wire other) throws IOException {
+    other.ask("RPUSH", "to", "first");
+    waiter.sendCommand("BLMOVE", "from", "to", "LEFT", "RIGHT", "0");
+    HERE.await("it waits", () -> HERE.node().clients.held() == 1);
+    mover.sendCommand("MIGRATE", "127.0.0.1", "" + mute.getLocalPort(), "to", "0", MILLIS);
+    try (Socket there = accept("RESTORE")) {
+      assertThat(other.ask("RPUSH", "from", "second")).isEqualTo(":1\r\n");
+      assertThat(other.ask("LRANGE", "to", "0", "-1")).isEqualTo("*1\r\n$5\r\nfirst\r\n");
+      say(there, "+OK\r\n");
+      assertThat(mover.reply()).isEqualTo("+OK\r\n");
+      assertThat(waiter.reply()).isEqualTo("$6\r\nsecond\r\n");
+      assertThat(other.ask("LRANGE", "to", "0", "-1")).isEqualTo("*1\r\n$6\r\nsecond\r\n");
     }
   }
 
   @Test
-  void targetThatSaysNothing_isGivenUp_andTheKeyStays() throws IOException {
-    try (ServerSocket target = mute();
-        Wire mover = HERE.connect()) {
-      mover.ask("SET", "k", "v");
-      String port = "" + target.getLocalPort();
-      assertThat(mover.ask("MIGRATE", "127.0.0.1", port, "k", "0", "50"))
-          .isEqualTo("-IOERR error or timeout reading to target instance\r\n");
-      assertThat(mover.ask("APPEND", "k", "w")).isEqualTo(":2\r\n");
-    }
+  void targetThatSaysNothing_isGivenUp_andTheKeyStays(Wire mover) {
+    mover.ask("SET", "k", "v");
+    String port = "" + mute.getLocalPort();
+    assertThat(mover.ask("MIGRATE", "127.0.0.1", port, "k", "0", "50"))
+        .isEqualTo("-IOERR error or timeout reading to target instance\r\n");
+    assertThat(mover.ask("APPEND", "k", "w")).isEqualTo(":2\r\n");
   }
 
   @Test
-  void keysThatWereAnswered_goEvenIfTheConnectionBreaks() throws IOException {
-    try (ServerSocket target = mute();
-        Wire mover = HERE.connect()) {
-      mover.ask("MSET", "a", "1", "b", "2", "c", "3");
-      String port = "" + target.getLocalPort();
-      mover.sendCommand("MIGRATE", "127.0.0.1", port, "", "0", MILLIS, "KEYS", "a", "b", "c");
-      try (Socket there = target.accept()) {
-        say(there, "+OK\r\n");
-        readUntil(there, "3\r\n");
-        say(there, "+OK\r\n-ERR no room\r\n");
-      }
-      assertThat(mover.reply())
-          .isEqualTo("-ERR Target instance replied with error: ERR no room\r\n");
-      assertThat(mover.ask("EXISTS", "a", "b", "c")).isEqualTo(":2\r\n");
-      assertThat(mover.ask("EXISTS", "a")).isEqualTo(":0\r\n");
+  void keysThatWereAnswered_goEvenIfTheConnectionBreaks(Wire mover) throws IOException {
+    mover.ask("MSET", "a", "1", "b", "2", "c", "3");
+    String port = "" + mute.getLocalPort();
+    mover.sendCommand("MIGRATE", "127.0.0.1", port, "", "0", MILLIS, "KEYS", "a", "b", "c");
+    try (Socket there = accept("3\r\n")) {
+      say(there, "+OK\r\n-ERR no room\r\n");
     }
+    assertThat(mover.reply()).isEqualTo("-ERR Target instance replied with error: ERR no room\r\n");
+    assertThat(mover.ask("EXISTS", "a", "b", "c")).isEqualTo(":2\r\n");
+    assertThat(mover.ask("EXISTS", "a")).isEqualTo(":0\r\n");
   }
 
   @Test
@@ -294,9 +267,8 @@ final class MigrateTest {
   }
 
   @Test
-  void keptConnection_thatIsDead_isReplacedOnce() {
-    try (RunningServer first = RunningServer.startedNow();
-        Wire mover = HERE.connect()) {
+  void keptConnection_thatIsDead_isReplacedOnce(Wire mover) {
+    try (RunningServer first = RunningServer.startedNow()) {
       String port = "" + first.port();
       mover.ask("MSET", "a", "1", "b", "2");
       assertThat(mover.ask("MIGRATE", "127.0.0.1", port, "a", "0", MILLIS)).isEqualTo("+OK\r\n");
@@ -307,42 +279,34 @@ final class MigrateTest {
   }
 
   @Test
-  void keptConnection_thatEndsWithoutAnAnswer_isReplacedOnce() throws IOException {
-    try (ServerSocket target = mute();
-        Wire mover = HERE.connect()) {
-      String port = "" + target.getLocalPort();
-      mover.ask("MSET", "a", "1", "b", "2");
-      mover.sendCommand("MIGRATE", "127.0.0.1", port, "a", "0", MILLIS);
-      try (Socket there = target.accept()) {
-        say(there, "+OK\r\n");
-        readUntil(there, "RESTORE");
-        say(there, "+OK\r\n");
-        assertThat(mover.reply()).isEqualTo("+OK\r\n");
-        mover.sendCommand("MIGRATE", "127.0.0.1", port, "b", "0", MILLIS);
-        readUntil(there, "RESTORE");
-      }
-      try (Socket there = acceptSoon(target)) {
-        say(there, "+OK\r\n");
-        readUntil(there, "RESTORE");
-        say(there, "+OK\r\n");
-        assertThat(mover.reply()).isEqualTo("+OK\r\n");
-      }
+  void keptConnection_thatEndsWithoutAnAnswer_isReplacedOnce(Wire mover) throws IOException {
+    String port = "" + mute.getLocalPort();
+    mover.ask("MSET", "a", "1", "b", "2");
+    mover.sendCommand("MIGRATE", "127.0.0.1", port, "a", "0", MILLIS);
+    try (Socket there = accept("RESTORE")) {
+      say(there, "+OK\r\n");
+      assertThat(mover.reply()).isEqualTo("+OK\r\n");
+      mover.sendCommand("MIGRATE", "127.0.0.1", port, "b", "0", MILLIS);
+      readUntil(there, "RESTORE");
+    }
+    try (Socket there = accept("RESTORE")) {
+      say(there, "+OK\r\n");
+      assertThat(mover.reply()).isEqualTo("+OK\r\n");
     }
   }
 
-  private static Socket acceptSoon(ServerSocket target) throws IOException {
-    target.setSoTimeout((int) WaitLimit.seconds() * 1000);
-    try {
-      return target.accept();
-    } catch (SocketTimeoutException nobody) {
-      throw new AssertionError("no second connection, though the first one had ended", nobody);
-    }
+  /// Accepts a connection, answers its SELECT, and reads up to `text`.
+  private Socket accept(String text) throws IOException {
+    mute.setSoTimeout((int) WaitLimit.seconds() * 1000);
+    Socket there = mute.accept();
+    say(there, "+OK\r\n");
+    readUntil(there, text);
+    return there;
   }
 
   @Test
-  void replicas_hearOfADeletion_whenTheKeyHasArrived() throws IOException {
-    try (RunningServer replica = RunningServer.startedNow();
-        Wire mover = HERE.connect()) {
+  void replicas_hearOfADeletion_whenTheKeyHasArrived(Wire mover) throws IOException {
+    try (RunningServer replica = RunningServer.startedNow()) {
       mover.ask("MSET", "a", "1", "b", "2");
       ask(replica.port(), "REPLICAOF", "127.0.0.1", "" + HERE.port());
       replica.await("it follows", () -> replica.replication().followed().link().isOnline());
@@ -355,16 +319,14 @@ final class MigrateTest {
   }
 
   @Test
-  void largeValue_isPackedInManySteps() {
-    try (Wire wire = HERE.connect()) {
-      String[] words = new String[2 + 20_000];
-      words[0] = "SADD";
-      words[1] = "large";
-      for (int i = 2; i < words.length; i++) {
-        words[i] = "member-" + i;
-      }
-      wire.ask(words);
+  void largeValue_isPackedInManySteps(Wire wire) {
+    String[] words = new String[2 + 20_000];
+    words[0] = "SADD";
+    words[1] = "large";
+    for (int i = 2; i < words.length; i++) {
+      words[i] = "member-" + i;
     }
+    wire.ask(words);
     int steps =
         HERE.onEngine(() -> {
           Keyspace keyspace = HERE.node().engine.databases().get(0);
@@ -385,29 +347,27 @@ final class MigrateTest {
   }
 
   @Test
-  void largeCollection_isPackedWhileOthersAreServed() {
-    try (Wire mover = HERE.connect()) {
-      for (int from = 0; from < 200_000; from += 10_000) {
-        String[] words = new String[2 + 20_000];
-        words[0] = "ZADD";
-        words[1] = "large";
-        for (int i = 0; i < 10_000; i++) {
-          words[2 + 2 * i] = "" + (from + i);
-          words[3 + 2 * i] = "member-" + (from + i);
-        }
-        mover.ask(words);
+  void largeCollection_isPackedWhileOthersAreServed(Wire mover) {
+    for (int from = 0; from < 200_000; from += 10_000) {
+      String[] words = new String[2 + 20_000];
+      words[0] = "ZADD";
+      words[1] = "large";
+      for (int i = 0; i < 10_000; i++) {
+        words[2 + 2 * i] = "" + (from + i);
+        words[3 + 2 * i] = "member-" + (from + i);
       }
-      String digest = ask(HERE.port(), "DEBUG", "DIGEST-VALUE", "large");
-      mover.sendCommand("MIGRATE", "127.0.0.1", "" + THERE.port(), "large", "0", MILLIS);
-      int served = 0;
-      try (Wire other = HERE.connect()) {
-        while (other.ask("EXISTS", "large").equals(":1\r\n")) {
-          served++;
-        }
-      }
-      assertThat(served).as("commands served meanwhile").isGreaterThan(5);
-      assertThat(mover.reply()).isEqualTo("+OK\r\n");
-      assertThat(ask(THERE.port(), "DEBUG", "DIGEST-VALUE", "large")).isEqualTo(digest);
+      mover.ask(words);
     }
+    String digest = ask(HERE.port(), "DEBUG", "DIGEST-VALUE", "large");
+    mover.sendCommand("MIGRATE", "127.0.0.1", "" + THERE.port(), "large", "0", MILLIS);
+    int served = 0;
+    try (Wire other = HERE.connect()) {
+      while (other.ask("EXISTS", "large").equals(":1\r\n")) {
+        served++;
+      }
+    }
+    assertThat(served).as("commands served meanwhile").isGreaterThan(5);
+    assertThat(mover.reply()).isEqualTo("+OK\r\n");
+    assertThat(ask(THERE.port(), "DEBUG", "DIGEST-VALUE", "large")).isEqualTo(digest);
   }
 }

@@ -24,9 +24,8 @@ class ShardFoldersTest {
   @TempDir private Path folder;
 
   private static String standaloneGet(Path dir) {
-    try (RunningServer server = RunningServer.startedNow("dir", dir.toString());
-        Wire wire = server.connect()) {
-      return wire.ask("GET", "k");
+    try (RunningServer server = RunningServer.startedNow("dir", dir.toString())) {
+      return server.ask("GET", "k");
     }
   }
 

@@ -68,10 +68,10 @@ final class DamagedSnapshotTest {
     }
   }
 
-  private static void shutDown(RunningServer server) {
+  private static void shutDown(RunningServer server, String options) {
     try (Wire wire = server.connect()) {
-      wire.sendCommand("SHUTDOWN", "SAVE");
-      Poll.until("the server exits", () -> "exit".equals(server.death()));
+      wire.sendCommand(("SHUTDOWN " + options).split(" "));
+      assertThat(server.awaitDeath()).isEqualTo("exit");
     }
   }
 
@@ -95,7 +95,7 @@ final class DamagedSnapshotTest {
         assertThat(replica.ask("KEYS", "*")).as(damage.getKey()).isEqualTo("*1\r\n$3\r\nold\r\n");
         assertThat(replica.ask("FUNCTION", "DUMP")).as(damage.getKey()).isEqualTo(functions);
       }
-      shutDown(replica);
+      shutDown(replica, "SAVE");
     }
     assertRecovers(serverOn(folder), Map.of("old", "1"));
   }
@@ -106,8 +106,7 @@ final class DamagedSnapshotTest {
         var first = new FakePrimary();
         var second = new FakePrimary()) {
       first.beFollowedBy(replica);
-      first.sendSnapshot(rdb(record("old", "1")));
-      first.readCommand();
+      first.synchronize(rdb(record("old", "1")));
       replica.awaitIdle();
       failResync(replica, TRUNCATED);
 
@@ -127,7 +126,7 @@ final class DamagedSnapshotTest {
       primary.beFollowedBy(replica);
       primary.sendSnapshot(rdb(NEW + record("other", "1")));
       Poll.until("the load begins", () -> replica.info("loading").equals("1"));
-      shutDown(replica);
+      shutDown(replica, "SAVE");
     }
     assertRecovers(serverOn(folder), Map.of("old", "1"));
   }
@@ -168,10 +167,7 @@ final class DamagedSnapshotTest {
       });
       assertThat(replica.info("rdb_bgsave_in_progress")).isEqualTo("0");
       assertThat(replica.info("aof_rewrites")).isEqualTo(rewrites);
-      try (Wire wire = replica.connect()) {
-        wire.sendCommand("SHUTDOWN", "SAVE", "FORCE");
-        Poll.until("the server exits", () -> "exit".equals(replica.death()));
-      }
+      shutDown(replica, "SAVE FORCE");
     }
     assertRecovers(serverOn(folder, "appendonly", aof), Map.of("old", "1"));
   }
@@ -184,8 +180,7 @@ final class DamagedSnapshotTest {
         var second = new FakePrimary();
         Wire subReplica = replica.connect()) {
       first.beFollowedBy(replica);
-      first.sendSnapshot(rdb(record("old", "1")));
-      first.readCommand();
+      first.synchronize(rdb(record("old", "1")));
       subReplica.ask("REPLCONF", "capa", "eof");
       subReplica.sendCommand("PSYNC", "?", "-1");
       Poll.until("it waits for a snapshot", () -> replica.info("connected_slaves").equals("1"));
@@ -193,8 +188,7 @@ final class DamagedSnapshotTest {
       assertThat(subReplica.readToEnd()).doesNotContain("REDIS");
 
       assertThat(second.beFollowedBy(replica)).isEqualTo("PSYNC ? -1");
-      second.sendSnapshot(rdb(NEW));
-      second.readCommand();
+      second.synchronize(rdb(NEW));
       assertThat(replica.ask("GET", "new")).isEqualTo(ONE);
       assertThat(replica.ask("REPLICAOF", "NO", "ONE")).isEqualTo(OK);
       replica.awaitIdle();
@@ -218,8 +212,7 @@ final class DamagedSnapshotTest {
         replica.setCeiling(MemoryCeiling.fixed(limit, 8 << 20));
       }
       primary.beFollowedBy(replica);
-      primary.sendSnapshot(rdb(keys));
-      primary.readCommand();
+      primary.synchronize(rdb(keys));
       assertThat(log.warnings()).singleElement().asString().contains("cannot hold both");
       assertThat(replica.ask("DBSIZE")).isEqualTo(":20000\r\n");
     }
@@ -262,15 +255,13 @@ final class DamagedSnapshotTest {
       Poll.until("the primary is known", () -> replica.ask("CLUSTER", "NODES").contains(id));
       assertThat(replica.ask("CLUSTER", "REPLICATE", id)).isEqualTo(OK);
       fake.accept();
-      fake.sendSnapshot(rdb(record("old", "1")));
-      fake.readCommand();
+      fake.synchronize(rdb(record("old", "1")));
       // The slots of an unfinished import are hidden, but only until the next full resync.
       fake.send("CLUSTER SYNCSLOTS COMING 0 16383");
       Poll.until("the key is hidden", () -> replica.ask("DBSIZE").equals(":0\r\n"));
       for (int i = 0; i < 2; i++) {
         fake.accept();
-        fake.sendSnapshot(rdb(record("old", "1")));
-        fake.readCommand();
+        fake.synchronize(rdb(record("old", "1")));
       }
 
       fake.accept();
@@ -287,8 +278,7 @@ final class DamagedSnapshotTest {
           () -> primary.ask("CLUSTER", "NODES").contains("slave,nofailover"));
 
       fake.accept();
-      fake.sendSnapshot(rdb(NEW));
-      fake.readCommand();
+      fake.synchronize(rdb(NEW));
       assertThat(replica.ask("CLUSTER", "NODES")).doesNotContain("nofailover");
     }
   }

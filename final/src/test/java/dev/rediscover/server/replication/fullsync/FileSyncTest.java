@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.lessons.fixture.Wire;
 import dev.rediscover.server.testing.RunningServer;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -15,8 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 final class FileSyncTest {
   @TempDir private Path folder;
-  private RunningServer primary;
-  private final RunningServer replica = RunningServer.startedNow();
+  @AutoClose private RunningServer primary;
+  @AutoClose private final RunningServer replica = RunningServer.startedNow();
 
   @BeforeEach
   void start() {
@@ -34,21 +34,10 @@ final class FileSyncTest {
             "3600");
   }
 
-  @AfterEach
-  void stop() {
-    primary.close();
-    replica.close();
-  }
-
   private void awaitOnline(int replicas) {
     primary.await(
         replicas + " replicas are online",
         () -> primary.replication().replicas().primary().acknowledged(0) == replicas);
-  }
-
-  private void expectSame(RunningServer who) {
-    who.awaitOffsetOf(primary);
-    assertThat(who.ask("DEBUG", "DIGEST")).isEqualTo(primary.ask("DEBUG", "DIGEST"));
   }
 
   @Test
@@ -68,7 +57,7 @@ final class FileSyncTest {
       wire.ask("CONFIG", "SET", "rdb-key-save-delay", "0");
     }
     awaitOnline(1);
-    expectSame(replica);
+    replica.assertInSyncWith(primary);
     assertThat(folder.resolve("dump.rdb")).doesNotExist();
   }
 
@@ -88,8 +77,8 @@ final class FileSyncTest {
           () -> primary.replication().replicas().primary().replicas().size() == 2);
       primary.ask("CONFIG", "SET", "rdb-key-save-delay", "0");
       awaitOnline(2);
-      expectSame(replica);
-      expectSame(second);
+      replica.assertInSyncWith(primary);
+      second.assertInSyncWith(primary);
       assertThat(primary.onEngine(() -> primary.node().snapshots.history().count())).isEqualTo(1);
       assertThat(folder.resolve("dump.rdb")).exists();
     }
@@ -148,7 +137,7 @@ final class FileSyncTest {
     primary.ask("SET", "b", "1");
     primary.ask("CONFIG", "SET", "rdb-key-save-delay", "0");
     awaitOnline(1);
-    expectSame(replica);
+    replica.assertInSyncWith(primary);
   }
 
   /// What a replica of old, or a tool, asks for: the length comes first.
