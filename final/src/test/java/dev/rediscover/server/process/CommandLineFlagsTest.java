@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,12 +24,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Flags and the file of settings: what they may say, and what a mistake is answered.
 final class CommandLineFlagsTest {
+  @TempDir private Path folder;
   private final StringWriter printed = new StringWriter();
   private final Config config = new Config();
   private InputStream input = InputStream.nullInputStream();
 
   private boolean apply(String... arguments) {
     return CommandLineFlags.apply(arguments, config, input, new PrintWriter(printed, true));
+  }
+
+  private AbstractThrowableAssert<?, ?> assertRefused(String... arguments) {
+    return assertThatThrownBy(() -> apply(arguments)).isInstanceOf(IllegalArgumentException.class);
+  }
+
+  private Path write(String name, String text) throws IOException {
+    return Files.writeString(folder.resolve(name), text);
   }
 
   @Test
@@ -64,17 +74,12 @@ final class CommandLineFlagsTest {
         "--user | --user: wrong number of arguments",
       })
   void badFlag_isOneSentence(String arguments, String sentence) {
-    assertThatThrownBy(() -> apply(arguments.split(" ")))
-        .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage(sentence);
+    assertRefused(arguments.split(" ")).hasMessage(sentence);
   }
 
   @Test
   void flagWithoutValue_isOneSentence() {
-    assertThatThrownBy(() -> apply("--port"))
-        .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("--port")
-        .hasMessageNotContaining("\n");
+    assertRefused("--port").hasMessageContaining("--port").hasMessageNotContaining("\n");
   }
 
   @ParameterizedTest
@@ -87,56 +92,49 @@ final class CommandLineFlagsTest {
         "just words | expected lines like `port: 6379`",
         "a: [ | line 2: invalid YAML: ",
       })
-  void badLineOfTheFile_isOneSentenceWithTheFile(String line, String sentence, @TempDir Path folder)
-      throws IOException {
-    Path file = Files.writeString(folder.resolve("s.yaml"), line + "\n");
-    assertThatThrownBy(() -> apply("--config", file.toString()))
-        .isInstanceOf(IllegalArgumentException.class)
+  void badLineOfTheFile_isOneSentenceWithTheFile(String line, String sentence) throws IOException {
+    Path file = write("s.yaml", line + "\n");
+    assertRefused("--config", file.toString())
         .hasMessageStartingWith(file.toString())
         .hasMessageContaining(sentence)
         .hasMessageNotContaining("\n");
   }
 
   @Test
-  void fileOfStrangeBytes_isOneSentence(@TempDir Path folder) throws IOException {
+  void fileOfStrangeBytes_isOneSentence() throws IOException {
     Path file = Files.write(folder.resolve("s.yaml"), new byte[] {(byte) 0xff, 0, 1, 2});
-    assertThatThrownBy(() -> apply("--config", file.toString()))
-        .isInstanceOf(IllegalArgumentException.class)
+    assertRefused("--config", file.toString())
         .hasMessageStartingWith(file.toString())
         .hasMessageNotContaining("\n");
-    Path control =
-        Files.writeString(folder.resolve("c.yaml"), "port: \u0001\n", StandardCharsets.UTF_8);
-    assertThatThrownBy(() -> apply("--config", control.toString()))
-        .isInstanceOf(IllegalArgumentException.class)
+    Path control = write("c.yaml", "port: \u0001\n");
+    assertRefused("--config", control.toString())
         .hasMessageStartingWith(control.toString())
         .hasMessageNotContaining("\n");
   }
 
   @Test
-  void settingTwiceInTheFile_isOneSentence(@TempDir Path folder) throws IOException {
-    Path file = Files.writeString(folder.resolve("s.yaml"), "port: 1\nport: 2\n");
-    assertThatThrownBy(() -> apply("--config", file.toString()))
-        .isInstanceOf(IllegalArgumentException.class)
+  void settingTwiceInTheFile_isOneSentence() throws IOException {
+    Path file = write("s.yaml", "port: 1\nport: 2\n");
+    assertRefused("--config", file.toString())
         .hasMessageStartingWith(file + ", line ")
         .hasMessageContaining("port")
         .hasMessageNotContaining("\n");
   }
 
   @Test
-  void missingFile_isOneSentence(@TempDir Path folder) {
+  void missingFile_isOneSentence() {
     Path file = folder.resolve("nowhere.yaml");
     assertThatThrownBy(() -> apply("--config", file.toString()))
         .hasMessage(file + ": no such file");
-    assertThatThrownBy(() -> apply("--config", folder.toString()))
-        .isInstanceOf(IllegalArgumentException.class)
+    assertRefused("--config", folder.toString())
         .hasMessage(folder + ": is a directory, not a file");
   }
 
   @Test
-  void file_yamlsOwnTypes_areTheTextsThatWereMeant(@TempDir Path folder) throws IOException {
+  void file_yamlsOwnTypes_areTheTextsThatWereMeant() throws IOException {
     Path file =
-        Files.writeString(
-            folder.resolve("s.yaml"),
+        write(
+            "s.yaml",
             """
             # a comment
             port: 7000
@@ -175,22 +173,22 @@ final class CommandLineFlagsTest {
   }
 
   @Test
-  void emptyFile_changesNothing(@TempDir Path folder) throws IOException {
-    Path file = Files.writeString(folder.resolve("s.yaml"), "# nothing\n");
+  void emptyFile_changesNothing() throws IOException {
+    Path file = write("s.yaml", "# nothing\n");
     assertThat(apply("--config", file.toString())).isTrue();
     assertThat(config.network.port.get()).isEqualTo(6379);
   }
 
   /// What a user of Redis has: the file that came with it, changed here and there.
   @Test
-  void redisConf_isTaken_andFlagsBehindItWin(@TempDir Path folder) throws IOException {
+  void redisConf_isTaken_andFlagsBehindItWin() throws IOException {
     Path more = folder.resolve("conf.d");
     Files.createDirectory(more);
     Files.writeString(more.resolve("b.conf"), "timeout 8\n");
     Files.writeString(more.resolve("a.conf"), "timeout 7\nhz 20\n");
     Path file =
-        Files.writeString(
-            folder.resolve("redis.conf"),
+        write(
+            "redis.conf",
             String.format(
                 Locale.ROOT,
                 """
@@ -223,8 +221,8 @@ final class CommandLineFlagsTest {
 
   @ParameterizedTest
   @CsvSource({"save, ''", "save '', ''", "save 60 1, 60 1", "hz 1, 3600 1 300 100 60 10000"})
-  void save_inTheFile(String line, String save, @TempDir Path folder) throws IOException {
-    assertThat(apply(Files.writeString(folder.resolve("redis.conf"), line).toString())).isTrue();
+  void save_inTheFile(String line, String save) throws IOException {
+    assertThat(apply(write("redis.conf", line).toString())).isTrue();
     assertThat(config.snapshots.save.get()).hasToString(save);
   }
 
@@ -236,16 +234,16 @@ final class CommandLineFlagsTest {
     "hz 1, 7 7, 7 7",
     "save 3600 1 300 100 60 10000, 7 7, 3600 1 300 100 60 10000 7 7"
   })
-  void save_asAFlag_addsToThePointsOfTheFile(
-      String line, String flag, String save, @TempDir Path folder) throws IOException {
-    String file = Files.writeString(folder.resolve("redis.conf"), line).toString();
+  void save_asAFlag_addsToThePointsOfTheFile(String line, String flag, String save)
+      throws IOException {
+    String file = write("redis.conf", line).toString();
     assertThat(apply(file, "--save", flag)).isTrue();
     assertThat(config.snapshots.save.get()).hasToString(save);
   }
 
   @Test
-  void save_asAFlag_addsToThePointsOfAYamlFile(@TempDir Path folder) throws IOException {
-    String file = Files.writeString(folder.resolve("s.yaml"), "save: 900 1\n").toString();
+  void save_asAFlag_addsToThePointsOfAYamlFile() throws IOException {
+    String file = write("s.yaml", "save: 900 1\n").toString();
     assertThat(apply(file, "--save", "7 7")).isTrue();
     assertThat(config.snapshots.save.get()).hasToString("900 1 7 7");
   }
@@ -262,21 +260,19 @@ final class CommandLineFlagsTest {
   }
 
   @Test
-  void include_withAWildcard_skipsMacMetadata(@TempDir Path folder) throws IOException {
-    Files.writeString(folder.resolve("a.conf"), "hz 12\n");
-    Files.writeString(folder.resolve("._a.conf"), "Mac OS X");
-    Files.writeString(folder.resolve(".DS_Store"), "Bud1");
+  void include_withAWildcard_skipsMacMetadata() throws IOException {
+    write("a.conf", "hz 12\n");
+    write("._a.conf", "Mac OS X");
+    write(".DS_Store", "Bud1");
     apply("--include=" + folder + "/*");
     assertThat(config.general.hz.get()).isEqualTo(12);
   }
 
   @Test
-  void include_asAFlag_isReadAtItsPosition(@TempDir Path folder) throws IOException {
-    String main = Files.writeString(folder.resolve("main"), "hz 11\nsave 9 9\n").toString();
-    String common =
-        Files.writeString(folder.resolve("a.conf"), "hz 12\nport 1\ntimeout 1\nsave 8 8\n")
-            .toString();
-    Files.writeString(folder.resolve("b1.conf"), "maxclients 5\nuser alice on\n");
+  void include_asAFlag_isReadAtItsPosition() throws IOException {
+    String main = write("main", "hz 11\nsave 9 9\n").toString();
+    String common = write("a.conf", "hz 12\nport 1\ntimeout 1\nsave 8 8\n").toString();
+    write("b1.conf", "maxclients 5\nuser alice on\n");
     String pattern = "--include=" + folder + "/b*.conf";
     apply(main, "--port", "2", "--include", common, "--timeout", "3", pattern, "--save", "7 7");
     assertThat(config.general.hz.get()).isEqualTo(12);
@@ -345,8 +341,8 @@ final class CommandLineFlagsTest {
   }
 
   @Test
-  void saveWithNothingBehindIt_isNoSavePoint(@TempDir Path folder) throws IOException {
-    Path file = Files.writeString(folder.resolve("redis.conf"), "save \n");
+  void saveWithNothingBehindIt_isNoSavePoint() throws IOException {
+    Path file = write("redis.conf", "save \n");
     assertThat(apply(file.toString())).isTrue();
     assertThat(config.snapshots.save.get()).hasToString("");
   }
@@ -363,20 +359,18 @@ final class CommandLineFlagsTest {
         "rdma-port 1 | line 2: rdma-port 1: RDMA is not supported, so the value must be '0'",
         "include nowhere.conf | line 2: nowhere.conf: no such file",
       })
-  void badLineOfRedisConf_isOneSentenceWithItsPlace(
-      String line, String sentence, @TempDir Path folder) throws IOException {
-    Path file = Files.writeString(folder.resolve("redis.conf"), "\n" + line + "\n");
+  void badLineOfRedisConf_isOneSentenceWithItsPlace(String line, String sentence)
+      throws IOException {
+    Path file = write("redis.conf", "\n" + line + "\n");
     assertThatThrownBy(() -> apply(file.toString()), "the line `%s` is refused", line)
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(file + ", " + sentence);
   }
 
   @Test
-  void fileThatIncludesItself_isOneSentence(@TempDir Path folder) throws IOException {
+  void fileThatIncludesItself_isOneSentence() throws IOException {
     Path file = folder.resolve("redis.conf");
     Files.writeString(file, "include " + ConfigWords.word(file.toString()) + "\n");
-    assertThatThrownBy(() -> apply(file.toString()))
-        .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageEndingWith("recursive include");
+    assertRefused(file.toString()).hasMessageEndingWith("recursive include");
   }
 }

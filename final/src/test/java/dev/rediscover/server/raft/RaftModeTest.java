@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntSupplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -131,19 +132,9 @@ class RaftModeTest {
       group.write("key" + i);
     }
     int more = group.join();
-    Poll.until(
-        "it is a member",
-        () -> {
-          group.ask(group.leader(), "RAFT", "ADD", group.address(more));
-          return group.ask(group.leader(), "RAFT", "NODES").contains(group.address(more));
-        });
+    changeMembers(group::leader, "ADD", more);
     group.awaitOld(more, "$1\r\n1\r\n", "GET", "key119");
-    Poll.until(
-        "it is a member no more",
-        () -> {
-          group.ask(group.leader(), "RAFT", "REMOVE", group.address(more));
-          return !group.ask(group.leader(), "RAFT", "NODES").contains(group.address(more));
-        });
+    changeMembers(group::leader, "REMOVE", more);
     group.write("after");
   }
 
@@ -163,12 +154,7 @@ class RaftModeTest {
           return appliedIndex(more).equals(appliedIndex(leader));
         });
 
-    Poll.until(
-        "it is a member",
-        () -> {
-          group.ask(leader, "RAFT", "ADD", group.address(more));
-          return group.ask(leader, "RAFT", "NODES").contains(group.address(more));
-        });
+    changeMembers(() -> leader, "ADD", more);
 
     assertThat(group.ask(group.leader(), "SET", "grape", "1")).isEqualTo(OK);
     group.awaitOld(more, "$1\r\n1\r\n", "GET", "grape");
@@ -176,5 +162,17 @@ class RaftModeTest {
 
   private String appliedIndex(int server) {
     return RunningServer.value(group.ask(server, "INFO", "raft"), "raft_applied_index");
+  }
+
+  /// Repeats RAFT ADD or RAFT REMOVE until RAFT NODES shows the change.
+  private void changeMembers(IntSupplier leader, String change, int server) {
+    String address = group.address(server);
+    Poll.until(
+        "RAFT " + change + " takes effect",
+        () -> {
+          group.ask(leader.getAsInt(), "RAFT", change, address);
+          boolean isListed = group.ask(leader.getAsInt(), "RAFT", "NODES").contains(address);
+          return isListed == change.equals("ADD");
+        });
   }
 }
