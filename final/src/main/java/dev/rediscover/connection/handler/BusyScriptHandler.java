@@ -44,9 +44,17 @@ public final class BusyScriptHandler {
   /// Whether a client's input must wait for the end of the script: that of its caller, and that of
   /// other nodes. A blocked client is read, so that its disconnect is noticed before it pops an
   /// element that the script has pushed.
-  public boolean defers(Client client) {
+  boolean defers(Client client) {
     return isBusy()
         && (client.equals(runner.running().caller()) || client.peer() != Client.Peer.USER);
+  }
+
+  /// Whether a disconnect overtakes the client's deferred input. A replica sends only
+  /// acknowledgments, and the script may be waiting for it to leave.
+  boolean mayEndAtOnce(Client client) {
+    return isBusy()
+        && client.peer() == Client.Peer.REPLICA
+        && !client.equals(runner.running().caller());
   }
 
   /// Answers the commands in `received`, or queues them if the client is blocked or paused.

@@ -1,11 +1,13 @@
 package dev.rediscover.connection.handler;
 
+import dev.rediscover.connection.Client;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelPipeline;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.ssl.SslHandler;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
@@ -21,11 +23,13 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class InputDeferral extends ChannelInboundHandlerAdapter {
   private final BooleanSupplier mustWait;
+  private final BooleanSupplier endsAtOnce;
   private int deferredEvents;
   private boolean hasPausedReading;
 
-  private InputDeferral(BooleanSupplier mustWait) {
+  private InputDeferral(BooleanSupplier mustWait, BooleanSupplier endsAtOnce) {
     this.mustWait = mustWait;
+    this.endsAtOnce = endsAtOnce;
   }
 
   /// Returns the handler for a link to another node, whose input waits during every busy script.
@@ -35,18 +39,20 @@ public final class InputDeferral extends ChannelInboundHandlerAdapter {
     return new ChannelInitializer<>() {
       @Override
       protected void initChannel(Channel channel) {
-        channel.pipeline().addLast(new InputDeferral(busyScripts::isBusy), link);
+        channel.pipeline().addLast(new InputDeferral(busyScripts::isBusy, () -> false), link);
       }
     };
   }
 
   /// Adds the handler to an accepted connection that has no [ClientHandler] yet.
-  public static void addTo(ChannelPipeline pipeline, BooleanSupplier mustWait) {
+  public static void addTo(ChannelPipeline pipeline, BusyScriptHandler scripts, Client client) {
+    var deferral =
+        new InputDeferral(() -> scripts.defers(client), () -> scripts.mayEndAtOnce(client));
     ChannelHandlerContext tls = pipeline.context(SslHandler.class);
     if (tls == null) {
-      pipeline.addLast(new InputDeferral(mustWait));
+      pipeline.addLast(deferral);
     } else {
-      pipeline.addBefore(tls.name(), null, new InputDeferral(mustWait));
+      pipeline.addBefore(tls.name(), null, deferral);
     }
   }
 
@@ -70,7 +76,7 @@ public final class InputDeferral extends ChannelInboundHandlerAdapter {
 
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
-    if (defers()) {
+    if (defers() && !(event == ChannelInputShutdownEvent.INSTANCE && endsAtOnce.getAsBoolean())) {
       defer(context, () -> context.fireUserEventTriggered(event));
     } else {
       context.fireUserEventTriggered(event);

@@ -79,7 +79,7 @@ final class ConnectionAcceptor {
             context.faults(),
             io.busyScripts());
     client.setConnection(handler);
-    InputDeferral.addTo(channel.pipeline(), () -> io.busyScripts().defers(client));
+    InputDeferral.addTo(channel.pipeline(), io.busyScripts(), client);
     channel.pipeline().addLast(handler);
   }
 

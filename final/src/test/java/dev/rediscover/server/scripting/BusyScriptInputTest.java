@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.lessons.fixture.Wire;
+import dev.rediscover.server.testing.FakeReplica;
 import dev.rediscover.server.testing.RunningServer;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -122,6 +123,16 @@ final class BusyScriptInputTest {
     awaitPoll();
     endScript();
     assertThat(caller.readToEnd()).isEqualTo(DONE + PONG);
+  }
+
+  @Test
+  void replicaThatDisconnects_isGoneBeforeTheScriptEnds() {
+    admin.ask("CONFIG", "SET", "repl-diskless-sync-delay", "0", "repl-ping-replica-period", "3600");
+    try (var _ = new FakeReplica(server.port())) {
+      caller.sendCommand("EVAL", "while redis.call('info'):find('connected_slaves:1') do end", "0");
+      awaitBusy();
+    }
+    assertThat(caller.reply()).isEqualTo("$-1\r\n");
   }
 
   @Test
