@@ -194,7 +194,7 @@ class ReadableFailureTest {
     assertThat(page.lines().filter(line -> line.contains("row marked")))
         .hasSize(4)
         .anyMatch(line -> line.contains("SET k &lt;b&gt;58"))
-        .anyMatch(line -> line.contains("c4/n2 > GET k"));
+        .anyMatch(line -> line.contains("c4/n2 &gt; GET k"));
   }
 
   @Test
