@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -298,10 +299,14 @@ final class MigrateTest {
   /// Accepts a connection, answers its SELECT, and reads up to `text`.
   private Socket accept(String text) throws IOException {
     mute.setSoTimeout((int) WaitLimit.seconds() * 1000);
-    Socket there = mute.accept();
-    say(there, "+OK\r\n");
-    readUntil(there, text);
-    return there;
+    try {
+      Socket there = mute.accept();
+      say(there, "+OK\r\n");
+      readUntil(there, text);
+      return there;
+    } catch (SocketTimeoutException e) {
+      throw new AssertionError("MIGRATE opened no connection", e);
+    }
   }
 
   @Test
