@@ -3,6 +3,7 @@ package dev.rediscover.types;
 import static dev.rediscover.lessons.fixture.RealRedis.Release.REDIS_7_4;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rediscover.collection.ShortestDouble;
 import dev.rediscover.lessons.Show;
 import dev.rediscover.lessons.fixture.RealRedis;
 import dev.rediscover.server.testing.Replies;
@@ -26,8 +27,10 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +45,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class TypesDifferentialTest {
   private static final int COMMANDS = Integer.getInteger("rediscover.commands", 52_000);
   private static final long SEED = Long.getLong("rediscover.seed", 20_261);
+  private static final Pattern LONG_DOUBLE =
+      Pattern.compile("(,|\\$\\d+\r\n)(-?(?=[\\d.]{16})\\d+(\\.\\d+)?(e[+-]\\d+)?)(?=\r\n)");
 
   /// Commands between two FLUSHALLs, in both protocols by turns.
   private static final int ROUND = 1_000;
@@ -67,44 +72,33 @@ final class TypesDifferentialTest {
   @RegisterExtension static final RealRedis REDIS = new RealRedis(REDIS_7_4);
   @RegisterExtension static final RunningServer OURS = new RunningServer().withMovingClock();
 
-  /// A type and who makes up its commands.
-  private record Type(String name, Function<Random, CommandMaker> maker) {
-    @Override
-    public String toString() {
-      return name;
-    }
-  }
-
-  static Stream<Type> types() {
+  static Stream<Named<Function<Random, CommandMaker>>> types() {
     return Stream.of(
-        new Type("bitmap", BitmapCommandMaker::new),
-        new Type("geo", GeoCommandMaker::new),
-        new Type("group", GroupCommandMaker::new),
-        new Type("group counters", random -> new GroupCommandMaker(random, false)),
-        new Type("hash", HashCommandMaker::new),
-        new Type("hyperloglog", HyperLogLogCommandMaker::new),
-        new Type("list", ListCommandMaker::new),
-        new Type("long strings", LongStringCommandMaker::new),
-        new Type("set", SetCommandMaker::new),
-        new Type("sort", SortCommandMaker::new),
-        new Type("stream", StreamCommandMaker::new),
-        new Type("transaction", TransactionCommandMaker::new),
-        new Type("zset", SortedSetCommandMaker::new));
+        Named.of("bitmap", BitmapCommandMaker::new),
+        Named.of("geo", GeoCommandMaker::new),
+        Named.of("group", GroupCommandMaker::new),
+        Named.of("group counters", random -> new GroupCommandMaker(random, false)),
+        Named.of("hash", HashCommandMaker::new),
+        Named.of("hyperloglog", HyperLogLogCommandMaker::new),
+        Named.of("list", ListCommandMaker::new),
+        Named.of("long strings", LongStringCommandMaker::new),
+        Named.of("set", SetCommandMaker::new),
+        Named.of("sort", SortCommandMaker::new),
+        Named.of("stream", StreamCommandMaker::new),
+        Named.of("transaction", TransactionCommandMaker::new),
+        Named.of("zset", SortedSetCommandMaker::new));
   }
 
   @ParameterizedTest
   @Timeout(value = 30, unit = TimeUnit.MINUTES)
   @MethodSource("types")
-  void madeUpCommands_sentToBoth_areAnsweredAlike(Type type) {
+  void madeUpCommands_sentToBoth_areAnsweredAlike(Function<Random, CommandMaker> type) {
     long share = COMMANDS / types().count();
     try (Replies ours = new Replies(OURS.port());
         Replies theirs = new Replies(REDIS.port())) {
       for (int round = 0; round < share / ROUND; round++) {
-        CommandMaker maker = type.maker().apply(new Random(SEED + round));
-        List<String[]> commands = new ArrayList<>();
-        for (int i = 0; i < ROUND; i++) {
-          commands.add(maker.next());
-        }
+        CommandMaker maker = type.apply(new Random(SEED + round));
+        List<String[]> commands = Stream.generate(maker::next).limit(ROUND).toList();
         Pair pair = new Pair(ours, theirs, maker, round % 2 == 0 ? "2" : "3");
         if (pair.firstDifference(commands) >= 0) {
           String transcript = pair.transcript(pair.shortest(commands));
@@ -118,12 +112,8 @@ final class TypesDifferentialTest {
   private record Pair(Replies ours, Replies theirs, CommandMaker maker, String protocol) {
     /// From nothing on, with the limits that some commands change as they were.
     private List<String[]> whole(List<String[]> commands) {
-      List<String[]> whole = new ArrayList<>();
-      whole.add(LIMITS);
-      whole.add(new String[] {"FLUSHALL"});
-      whole.add(new String[] {"SET", "string", "value"});
-      whole.addAll(commands);
-      return whole;
+      String[][] reset = {LIMITS, {"FLUSHALL"}, {"SET", "string", "value"}};
+      return Stream.concat(Stream.of(reset), commands.stream()).toList();
     }
 
     private List<String> ask(Replies server, List<String[]> commands) {
@@ -138,13 +128,24 @@ final class TypesDifferentialTest {
       List<String> got = ask(ours, commands);
       for (int i = 0; i < commands.size(); i++) {
         String[] command = commands.get(i);
-        if (!maker
-            .comparable(command, got.get(i))
-            .equals(maker.comparable(command, expected.get(i)))) {
+        String reply = maker.comparable(command, got.get(i));
+        if (Stream.of(expected.get(i), withShortestScores(command, expected.get(i)))
+            .noneMatch(allowed -> maker.comparable(command, allowed).equals(reply))) {
           return i;
         }
       }
       return -1;
+    }
+
+    /// Redis sometimes prints more digits than a score needs, as in 99999999999999990000000 for 1e23.
+    private static String withShortestScores(String[] command, String reply) {
+      return LONG_DOUBLE
+          .matcher(reply)
+          .replaceAll(match -> {
+            String text = ShortestDouble.of(Double.parseDouble(match.group(2)));
+            String header = match.group(1).equals(",") ? "," : "\\$" + text.length() + "\r\n";
+            return command[0].startsWith("Z") ? header + text : "$0";
+          });
     }
 
     /// Leaves out whatever is not needed for a difference: halves first, then smaller pieces (Zeller,
