@@ -98,7 +98,7 @@ final class LogFilesLoad implements DataLoad, LogReplay.Target {
         damage.what().startsWith("the file ends") ? "Unexpected end of file" : "Bad file format";
     return String.format(
         Locale.ROOT,
-        "%s reading the append only file %s: at byte %d %s. Back up the file, then truncate it with redis-check-aof --fix",
+        "%s reading the append only file %s: at byte %d %s. To start without the writes from there on, back up the directory, truncate the file to %3$d bytes, and remove any later file from the manifest",
         what,
         damage.file(),
         damage.offset(),

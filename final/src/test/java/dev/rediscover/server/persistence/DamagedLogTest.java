@@ -8,6 +8,7 @@ import dev.rediscover.server.testing.ShakyDisk;
 import dev.rediscover.simulator.SimulatedFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -121,6 +122,16 @@ final class DamagedLogTest {
       state = now;
     }
     assertThat(state).as("with the whole file").isEqualTo(states.size() - 1);
+  }
+
+  @Test
+  void changedValue_isRefused_withARemedyThatWorks() throws IOException {
+    byte[] changed = files.get(INCREMENT).clone();
+    changed[new String(changed, StandardCharsets.ISO_8859_1).indexOf("23456789")] = '7';
+    String refusal = startWith(INCREMENT, changed);
+    assertThat(refusal).contains("truncate the file to ");
+    int length = Integer.parseInt(refusal.replaceAll(".*truncate the file to (\\d+) .*", "$1"));
+    assertThat(startWith(INCREMENT, Arrays.copyOf(changed, length))).isIn(states);
   }
 
   @Test
