@@ -42,6 +42,27 @@ test('the keyboard alone is enough, and the focus stays where it is', () => open
   assert.equal(await focused(), 'Heal 7004');
 }));
 
+test('the focus is neither lost nor on Stop when its button disappears', () => open({cluster: {replicas: 0}}, async (page, port) => {
+  await page.getByRole('button', {name: 'Add replica to 7001'}).press('Enter');
+  await page.locator('.node:focus').filter({hasText: '7001'}).waitFor();
+  await page.getByRole('button', {name: 'Remove 7003'}).press('Enter');
+  await act(page, 'Remove and delete its data');
+  port.tick();
+  await page.locator('#nodes-title:focus').waitFor();
+}));
+
+test('the indexes of a Raft log fit a small phone', () => open({viewport: {width: 320, height: 640}}, async (page, port) => {
+  const {nodes, ...cluster} = port.cluster.view();
+  for (const [last, labels] of [[999, 10], [1_234_567, 2]]) {
+    const log = {shard: 0, term: 12, last, committed: last, entries: last, safe: last, terms: [[0, 12]]};
+    port.cluster.view = () => ({...cluster, agrees: true, nodes: nodes.slice(0, 3).map(node => ({...node, ...log}))});
+    port.show();
+    await sees(page, '.ruler', last.toLocaleString('en'));
+    assert.equal(await page.locator('.ruler .entries span').count(), labels);
+    assert.ok(await page.locator('.entries > *').evaluateAll(cells => cells.every(cell => cell.scrollWidth <= cell.clientWidth)));
+  }
+}));
+
 test('a screen reader finds its way', () => open({}, async page => {
   await page.getByRole('status').getByRole('heading', {level: 1, name: 'Healthy'}).waitFor();
   await page.getByRole('img', {name: /^The ring of slots. 7000 has [\d,]+, 7001 has/}).waitFor();

@@ -8,7 +8,7 @@ import {act, faint, sees, visit} from './browser.js';
 /** @typedef {import('playwright-core').Page} Page */
 
 const DESK = {width: 1280, height: 900};
-export const PHONE = {width: 360, height: 740};
+export const PHONE = {width: 320, height: 740};
 
 /** A node is a process, which takes its time to start on a busy machine. */
 const PATIENCE = 180_000;
@@ -49,7 +49,7 @@ export const row = (page, port) => page.locator('.shard .node').filter({has: pag
 export async function press(page, word, ...ports) {
   for (const port of ports) {
     const [response] = await act(page, `${word} ${port}`);
-    assert.equal(await response.text(), '{}');
+    assert.ok(response.ok(), await response.text());
   }
 }
 
@@ -131,10 +131,12 @@ export function ask(port, command) {
  * @param {string} port
  * @param {string} command
  * @param {string} expected
+ * @param {() => Promise<unknown>} [help] runs after each other reply
  */
-export async function untilReply(port, command, expected) {
+export async function untilReply(port, command, expected, help) {
   const patience = AbortSignal.timeout(PATIENCE);
   while (!(await ask(port, command)).includes(expected)) {
     patience.throwIfAborted();
+    await help?.();
   }
 }

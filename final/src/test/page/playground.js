@@ -41,7 +41,7 @@ test('the page tells the truth about a cluster', () => visitPlayground(async (pa
     await sees(page, '#detail', `${first} has no replica`);
     await untilReply(firstReplica, 'INFO replication', 'master_link_status:down');
     await press(page, 'Write to', first);
-    await sees(page, '#log', `${first} received a test write: done, the counter is 1`);
+    await row(page, first).filter({hasText: `${first} acknowledged the write, and the counter is 1.`}).waitFor();
     await press(page, 'Partition', first);
     await sees(page, '#log', new RegExp(`${first} is (suspected|marked as failed)`));
     await press(page, 'Heal', firstReplica);
@@ -99,6 +99,7 @@ test('the page tells the truth about a cluster', () => visitPlayground(async (pa
     const running = ports.filter(port => port !== secondReplica);
     await press(page, 'Partition', ...running);
     await sees(page, '#detail', '5 nodes are partitioned');
+    await row(page, third).filter({hasText: /primary, partitioned[^]*It refuses clients/}).waitFor();
     await shows(page, 'cluster-partitioned', 'The cluster is down');
     await press(page, 'Heal', first);
     await sees(page, '#detail', '4 nodes are partitioned');

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import {after, test} from 'node:test';
 import {act, close, sees} from './browser.js';
-import {press, record, refused, remove, row, shows, step, visitPlayground} from './live.js';
+import {ask, press, record, refused, remove, row, shows, step, untilReply, visitPlayground} from './live.js';
 
 after(close);
 
@@ -29,36 +29,63 @@ const withoutElections = events => events.filter(line => !/was elected|still bel
 test('the page tells the truth about a Raft group', () => visitPlayground(async (page, ports) => {
   const [lowest, ...higher] = ports;
   const log = port => page.locator('.logs li').filter({has: page.getByText(port, {exact: true})});
+  const answers = (port, text) => row(page, port).locator('.answer').filter({hasText: text}).waitFor();
 
-  await step(page, 'a partitioned leader refuses writes, falls behind and catches up', async () => {
-    const old = await leader(page);
-    await press(page, 'Write to', old);
-    await sees(page, '#log', `${old} received a test write: done, the counter is 1`);
+  await step(page, 'the entry of a partitioned leader is discarded', async () => {
+    const first = await leader(page);
+    await press(page, 'Write to', first);
+    await answers(first, `${first} committed the write, and the counter is 1.`);
+    const follower = ports.find(port => port !== first);
+    await press(page, 'Write to', follower);
+    await answers(follower, `${follower} wrote nothing, and redirected the client to ${first}.`);
     await shows(page, 'raft-healthy', 'Healthy');
     assert.ok(await page.locator('#ring').isHidden());
 
+    // The playground of this test makes its first member slow, so that it leads until the partition is healed.
+    const old = lowest;
+    await untilReply(old, 'INFO raft', 'raft_leads:1', () => Promise.all(ports.map(port => ask(port, `RAFT TRANSFER 127.0.0.1:${old}`))));
+    await sees(page, '#detail', `${old} leads term`);
     await press(page, 'Partition', old);
+    await page.getByRole('button', {name: `Write to ${old}`}).click();
+    const lost = log(old).locator('.stored').last();
+    const [index, term] = await lost.evaluate(cell => [cell.dataset.index, cell.textContent]);
     const next = await leader(page, old);
     await sees(page, '#detail', '3 of 3 members are running, 2 can reach each other, and 2 are needed');
     await sees(page, '#log', `${next} was elected leader in term`);
-    await sees(page, '#log', `${old} is a follower`);
-    await press(page, 'Write to', old, next);
-    await sees(page, '#log', `${old} received a test write: CLUSTERDOWN The group has no leader`);
-    await sees(page, '#log', `${next} received a test write: done, the counter is 2`);
-    await log(old).filter({hasText: /last \d+ · committed \d+ · applied \d+ · \d+\sbehind/}).waitFor();
-    assert.ok(await log(old).locator('.missing').count() > await log(next).locator('.missing').count());
+    await press(page, 'Write to', next);
+    await answers(next, `${next} committed the write, and the counter is 2.`);
+    const rival = log(next).locator(`.applied[data-index="${index}"]`);
+    assert.notEqual(await rival.textContent(), term);
+    const colour = cell => getComputedStyle(cell).borderColor;
+    assert.notEqual(await rival.evaluate(colour), await lost.evaluate(colour));
+    await log(old).filter({hasText: /last\s\d+ · committed\s\d+ · applied\s\d+ · \d+\sbehind/}).waitFor();
+    await row(page, old).filter({hasText: `leader in term ${term}, partitioned`}).waitFor();
     assert.equal(await page.locator('#groups .wall:visible').count(), 1);
     await shows(page, 'raft-behind', `${old} is partitioned`);
 
     await press(page, 'Heal', old);
+    await sees(page, '#log', new RegExp(`${old} discarded its uncommitted entry \\d+ of term ${term}`));
+    await sees(page, '#log', new RegExp(`${old} .*, so the outcome of the write is unknown`));
     await sees(page, 'h1', 'Healthy');
     await page.waitForFunction(() => new Set([...document.querySelectorAll('.indexes')].map(line => line.textContent)).size === 1);
+    await shows(page, 'raft-discarded', 'Healthy');
+    assert.ok(await page.locator('#operations path').count() >= 2, 'the chart has lost the old leader');
+
+    // It is slow until it is killed.
+    await press(page, 'Stop', old);
+    await press(page, 'Write to', await leader(page, old));
+    await log(old).filter({hasText: /\d+\sbehind/}).waitFor();
+    await press(page, 'Start', old);
+    await sees(page, 'h1', 'Healthy');
   });
 
   await step(page, 'every member is partitioned and healed', async () => {
     await press(page, 'Partition', ...ports);
     await page.locator('#groups .cut').nth(2).waitFor();
     await sees(page, '#detail', '3 of 3 members are running, but no 2 of them can reach each other');
+    await row(page, lowest).filter({hasText: /follower in term \d+, partitioned[^]*It refuses clients/}).waitFor();
+    await press(page, 'Write to', lowest);
+    await answers(lowest, `${lowest} refused the write, because it believes: “CLUSTERDOWN The group has no leader”.`);
     await shows(page, 'raft-partitioned', 'No majority');
     await press(page, 'Heal', ...ports);
     await sees(page, 'h1', 'Healthy');
@@ -97,7 +124,7 @@ test('the page tells the truth about a Raft group', () => visitPlayground(async 
     await sees(page, 'h1', `${lowest} is stopped`);
     const said = await record(page);
     await press(page, 'Start', lowest);
-    await shows(page, 'raft-starting', new RegExp(`${lowest} is starting|Healthy`));
+    await shows(page, 'raft-starting', new RegExp(`${lowest} is (starting|loading)|Healthy`));
     await sees(page, 'h1', 'Healthy');
     const {headlines, events} = await said();
     assert.deepEqual(withoutElections(events), [`${lowest} is starting`]);
@@ -112,6 +139,12 @@ test('the page tells the truth about a Raft group', () => visitPlayground(async 
     await sees(page, '#log', 'has joined');
     await sees(page, '#detail', '4 of 4 members are running, and 3 are needed');
     assert.match(withoutElections((await said()).events).join('; '), /^\d+ has joined$/);
+    await shows(page, 'raft-four', 'Healthy');
+    const picture = await page.locator('#groups svg').boundingBox();
+    for (const role of await page.locator('#groups .role').all()) {
+      const {y, height} = await role.boundingBox();
+      assert.ok(y + height <= picture.y + picture.height, 'a role is behind the logs');
+    }
 
     const old = await leader(page);
     await remove(page, old);

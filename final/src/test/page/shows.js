@@ -141,6 +141,39 @@ test('a change that fails later shows its error beside its button', () => open({
   await refused(page, 'Remove 7002', 'Could not remove the node.');
 }));
 
+test('the buttons work with more tabs than a browser has connections', () => open({}, async (page, port) => {
+  for (let i = 0; i < 6; i++) {
+    const tab = await page.context().newPage();
+    await tab.goto(page.url());
+    await sees(tab, 'h1', 'Healthy');
+  }
+  await act(page, 'Stop 7001');
+  assert.ok(port.cluster.nodes[1].flags.includes('stopped'));
+}));
+
+test('a failover keeps the order of the rows, and the charts keep the old primary', () => open({}, async (page, port) => {
+  const order = () => page.locator('.shard .node strong').allInnerTexts();
+  const before = await order();
+  await act(page, 'Stop 7001');
+  port.tick(3);
+  await act(page, 'Start 7001');
+  await row(page, '7001').filter({hasText: 'replica'}).waitFor();
+  assert.deepEqual(await order(), before);
+  assert.equal(await page.locator('#operations path').count(), 4);
+}));
+
+test('a click does not hit a row that has moved under the mouse', () => open({}, async (page, port) => {
+  await page.getByRole('button', {name: 'Stop 7001'}).hover();
+  port.cluster.act('add', port.cluster.nodes[0].id);
+  port.show();
+  const stop = page.getByRole('button', {name: 'Stop 7006'});
+  await stop.evaluate(button => button.dispatchEvent(new PointerEvent('click', {pointerType: 'mouse'})));
+  await refused(page, 'Stop 7006', 'this is now the row of 7006');
+  assert.ok(port.cluster.nodes.every(node => node.gone === null));
+  await act(page, 'Stop 7006');
+  await sees(page, 'h1', '7006 is stopped');
+}));
+
 test('Remove does nothing unless it is confirmed', () => open({}, async (page, port) => {
   for (const key of ['Enter', 'Escape']) {
     await page.getByRole('button', {name: 'Remove 7003'}).click();

@@ -21,19 +21,15 @@ const SILENCE = 4000;
  * @param {{changed: (cluster: object) => void, lost: () => void}} listener
  */
 export function follow(listener) {
-  const events = new EventSource('api/events');
+  const worker = globalThis.SharedWorker ? new SharedWorker('stream.js').port : new Worker('stream.js');
   let watchdog = setTimeout(listener.lost, SILENCE);
-  events.onmessage = event => {
+  worker.onmessage = ({data}) => {
     clearTimeout(watchdog);
-    watchdog = setTimeout(listener.lost, SILENCE);
-    listener.changed(JSON.parse(event.data));
-  };
-  events.onerror = () => {
-    clearTimeout(watchdog);
-    listener.lost();
-    // The browser tries again by itself, but not after an answer that isn't a stream.
-    if (events.readyState === EventSource.CLOSED) {
-      setTimeout(follow, 2000, listener);
+    if (data === null) {
+      listener.lost();
+    } else {
+      watchdog = setTimeout(listener.lost, SILENCE);
+      listener.changed(data);
     }
   };
 }

@@ -20,7 +20,7 @@ export class Charts {
   }
 }
 
-/** Draws one field of the nodes that have one role. */
+/** Draws one field of each node for the time in which it had one role. */
 class Chart {
   /** @type {{time: number, values: Map<string, number | null>}[]} */
   #samples = [];
@@ -33,8 +33,9 @@ class Chart {
     const shown = nodes.filter(node => node.role === this.role);
     this.#samples = this.#samples.filter(({time}) => time > now - SECONDS && time <= now);
     this.#samples.push({time: now, values: new Map(shown.map(node => [node.id, node[this.field]]))});
+    const drawn = nodes.filter(node => this.#samples.some(({values}) => values.has(node.id)));
     const top = roundUp(this.#samples.reduce(
-      (most, {values}) => Math.max(most, ...shown.map(node => values.get(node.id) ?? 0)), 10));
+      (most, {values}) => Math.max(most, ...drawn.map(node => values.get(node.id) ?? 0)), 10));
     this.home.replaceChildren(svg('svg', {},
       ...[0, 0.5, 1].flatMap(share => [
         svg('line', {x2: '100%', y1: `${100 * share}%`, y2: `${100 * share}%`}),
@@ -42,7 +43,7 @@ class Chart {
         svg('text', {x: `${100 * share}%`, y: '100%', dy: 20}, TIME_LABELS[2 * share]),
       ]),
       svg('svg', {viewBox: `0 0 ${SECONDS} 1`, preserveAspectRatio: 'none'},
-        ...shown.map(node => svg('path', {class: colourClass(node.colour), d: this.#path(node.id, now, top)})))));
+        ...drawn.map(node => svg('path', {class: colourClass(node.colour), d: this.#path(node.id, now, top)})))));
     set(this.home, {'aria-label': `Now: ${shown.map(node => `${node.label} ${format(node[this.field])}`).join(', ')}`});
   }
 

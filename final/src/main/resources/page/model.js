@@ -6,7 +6,7 @@ export const SLOTS = 16384;
  * A node of the API, which README.md describes, with its number of slots and its shard as `colour`.
  * @typedef {{id: string, name: string, label: string, role: 'primary' | 'replica', of: ?string, fault: ?string,
  *   belief: ?string, flags: string[], slots: number[][], count: number, colour: number, lag: ?number, term: ?number,
- *   last: ?number, committed: ?number, entries: ?number}} Node
+ *   last: ?number, committed: ?number, entries: ?number, safe: ?number, terms: ?number[][], refuses: ?boolean}} Node
  */
 
 /**
@@ -31,6 +31,9 @@ export const isAlive = node => node.fault === null;
 
 /** @param {Node} node */
 export const isCut = node => node.flags.includes('cut');
+
+/** @param {Node} node */
+export const isOutsider = node => node.flags.includes('outsider');
 
 /** @param {Node} node */
 export const stateClasses = node => `${node.role} ${isCut(node) ? 'cut' : isAlive(node) ? 'here' : 'gone'}`;

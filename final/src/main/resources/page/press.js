@@ -7,7 +7,7 @@ import {byId, say} from './dom.js';
 const READING = 20_000;
 
 /** These requests are answered before their work is done, so a failure can arrive later, as an event. */
-const SLOW = /\/(add|remove|move)$/;
+const SLOW = /\/(add|join|remove|move|start)$/;
 
 const refused = byId('refused');
 let timer = 0;
@@ -41,6 +41,7 @@ export function complainLate(text) {
  * @param {HTMLButtonElement} button
  * @param {string} path
  * @param {object} body
+ * @returns {Promise<object | undefined>} the response, unless the request has failed
  */
 export async function press(button, path, body) {
   // A button that is disabled would lose the focus, so it only says that it is.
@@ -51,8 +52,9 @@ export async function press(button, path, body) {
   complain('');
   button.ariaDisabled = 'true';
   try {
-    await post(path, body);
+    const response = await post(path, body);
     lastSlowPlace = SLOW.test(path) ? place : lastSlowPlace;
+    return response;
   } catch (e) {
     complain(e.message, place);
   } finally {

@@ -1,9 +1,10 @@
-// The nodes as a list: a card for each shard, with its primary first.
+// The nodes as a list: a card for each shard. A node keeps its place when its role changes.
 
+import {isStray, keepingFocus} from './aim.js';
 import {colourClass} from './colours.js';
 import {byId, each, element, say, set} from './dom.js';
-import {isAlive, isCut, stateClasses} from './model.js';
-import {press} from './press.js';
+import {isAlive, isCut, isOutsider, stateClasses} from './model.js';
+import {complain, press} from './press.js';
 import {bytes, compact, number, raftRole} from './words.js';
 
 /** The slot of `page:writes`, the key of the test writes. */
@@ -20,8 +21,10 @@ const holdsTestKey = (node, view) => view.byId.get(view.owners[WRITE_SLOT])?.col
  * `place` undo each other, so the focus passes from one to the other.
  */
 const ACTIONS = [
-  {name: 'add', word: 'Add replica', to: 'to', fits: (node, view) => !view.agrees && lacksReplica(node, view)},
-  {name: 'write', word: 'Write', to: 'to', fits: (node, view) => !isStopped(node) && (view.agrees || holdsTestKey(node, view))},
+  {name: 'add', word: 'Add replica', to: 'to', fits: (node, view) => !view.agrees && !isOutsider(node) && lacksReplica(node, view)},
+  {name: 'join', word: 'Add to group', fits: (node, view) => view.agrees && isOutsider(node)},
+  {name: 'join', word: 'Finish adding', fits: (node, view) => !view.agrees && isOutsider(node)},
+  {name: 'write', word: 'Write', to: 'to', fits: (node, view) => !isStopped(node) && (view.agrees ? !isOutsider(node) : holdsTestKey(node, view))},
   {name: 'stop', word: 'Stop', place: 'process', fits: node => !isStopped(node)},
   {name: 'start', word: 'Start', place: 'process', fits: isStopped},
   {name: 'cut', word: 'Partition', place: 'network', fits: node => !isStopped(node) && !isCut(node)},
@@ -47,14 +50,12 @@ export class ShardList {
 
   update(view) {
     this.#add.hidden = byId('hint').hidden = !view.playground;
-    say(byId('hint'), view.agrees
-      ? 'This is a playground: partition the leader and watch the others elect a new one. Then write to each side.'
-      : 'This is a playground: stop a node and watch its replica take over. To lose a write, partition the primary that has a Write button, and write to it at once.');
-    each(this.#list, view.shards, shard => shard.colour, makeShard, (card, {leader, others}) => {
-      // A member stays in its place when the leader changes.
-      const nodes = view.agrees ? [leader, ...others].sort((a, b) => a.name.localeCompare(b.name)) : [leader, ...others];
+    byId('raft-hint').hidden = !view.agrees;
+    byId('cluster-hint').hidden = view.agrees;
+    keepingFocus(this.#list, () => each(this.#list, view.shards, shard => shard.colour, makeShard, (card, {leader, others}) => {
+      const nodes = [leader, ...others].sort((a, b) => a.name.localeCompare(b.name));
       each(card.firstChild, nodes, node => node.id, makeNode, (row, node) => this.#updateNode(row, node, view));
-    });
+    }));
   }
 
   #updateNode(row, node, view) {
@@ -62,27 +63,39 @@ export class ShardList {
     const [name, role] = title.children;
     set(row, {class: `node controls ${stateClasses(node)}`});
     say(name, node.label);
-    say(role, node.fault ?? (view.agrees ? raftRole(node) : roleOf(node)));
+    const own = view.agrees ? raftRole(node) : roleOf(node);
+    say(role, isCut(node) ? `${own}, partitioned` : node.fault ?? own);
     say(figures, figuresOf(node, view));
-    say(belief, node.belief === null ? '' : `It ${node.belief}.`);
-    const focused = buttons.contains(document.activeElement) ? document.activeElement : null;
+    say(belief, notesOf(node, view));
     each(buttons, view.playground ? ACTIONS.filter(action => action.fits(node, view)) : [], action => action.name,
       action => makeButton(action, node, view), () => {});
-    if (focused && !focused.isConnected) {
-      (buttons.querySelector(`[data-place=${focused.dataset.place}]`) ?? buttons.firstChild)?.focus();
-    }
   }
 }
 
 function makeButton({name, word, to = '', place = name}, node, view) {
   const label = `${word} ${to} ${node.label}`.replace('  ', ' ');
   const button = element('button', {type: 'button', 'aria-label': label, 'data-place': place}, word);
-  button.addEventListener('click', async () => {
-    if (name !== 'remove' || await confirmRemoval(node, view)) {
+  button.addEventListener('click', async click => {
+    const row = button.closest('.node');
+    if (isStray(click)) {
+      complain(`The list has moved, and this is now the row of ${node.label}. Click again if you mean it.`, row);
+    } else if (name === 'write' && !button.ariaDisabled) {
+      await write(button, row.querySelector('.answer'), node);
+    } else if (name !== 'remove' || await confirmRemoval(node, view)) {
+      say(row.querySelector('.answer'), '');
       press(button, `api/playground/${name}`, {node: node.id});
     }
   });
   return button;
+}
+
+/** The answer stays until the next button of its row is pressed. */
+async function write(button, answer, node) {
+  set(answer, {class: 'answer'});
+  say(answer, `Waiting for the reply of ${node.label} …`);
+  const response = await press(button, 'api/playground/write', {node: node.id});
+  set(answer, {class: `answer ${response?.outcome ?? ''}`});
+  say(answer, response?.message ?? '');
 }
 
 /** @returns {Promise<boolean>} */
@@ -102,12 +115,20 @@ function makeShard({colour}) {
 }
 
 function makeNode() {
-  return element('li', {}, element('p', {class: 'title'}, element('strong'), ' ', element('span')),
-    element('p', {class: 'figures'}), element('p', {class: 'belief'}), element('p', {class: 'buttons'}));
+  return element('li', {tabindex: -1}, element('p', {class: 'title'}, element('strong'), ' ', element('span')),
+    element('p', {class: 'figures'}), element('p', {class: 'belief'}), element('p', {class: 'buttons'}), element('p', {class: 'answer'}));
+}
+
+function notesOf(node, view) {
+  return [
+    node.belief && `It ${node.belief}.`,
+    !view.agrees && isOutsider(node) && 'It is not fully added.',
+    node.refuses && !isOutsider(node) && `It refuses clients, because it ${view.agrees ? 'knows no leader' : 'believes that the cluster is down'}.`,
+  ].filter(Boolean).join(' ');
 }
 
 function roleOf(node) {
-  return node.role === 'primary' || node.lag == null ? node.role
+  return node.role === 'primary' || node.lag == null || isCut(node) ? node.role
     : `replica, ${node.lag === 0 ? 'up to date' : `${bytes(node.lag)} behind`}`;
 }
 

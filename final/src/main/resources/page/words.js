@@ -21,12 +21,15 @@ export function bytes(value) {
 }
 
 /**
- * A Raft member's fault, or its role and term, or both if it is only partitioned.
+ * A Raft member's role and term, or its fault unless it is only partitioned.
  * @param {import('./model.js').Node} node
  */
-export function raftRole({fault, role, term}) {
+export function raftRole({fault, role, term, flags}) {
   if (fault !== null && fault !== 'partitioned') {
     return fault;
+  }
+  if (flags.includes('outsider')) {
+    return 'outside the group';
   }
   return `${role === 'primary' ? 'leader' : 'follower'}${term === null ? '' : ` in term ${term}`}`;
 }

@@ -34,6 +34,7 @@ public final class Commits {
 
   private Runnable beforeGivingUp = () -> {};
   private boolean isTurnOpen;
+  private String observer;
 
   public Commits(Durability log) {
     this.log = log;
@@ -42,6 +43,13 @@ public final class Commits {
   /// Says what it waits for instead.
   public void waitFor(Durability other) {
     log = other;
+  }
+
+  /// Sends the replies to connections of this name at once. They must access no data.
+  ///
+  /// @param name null for none
+  public void exempt(String name) {
+    observer = name;
   }
 
   /// Sets the source of the replication stream's offset.
@@ -75,7 +83,7 @@ public final class Commits {
 
   /// A command of a client has ended. If it has changed something, its replies wait, and all behind them.
   void ended(Client client) {
-    if (log.coversReads() || log.appended() != appended) {
+    if (log.coversReads() ? !client.name().equals(observer) : log.appended() != appended) {
       appended = log.appended();
       await(client);
     }

@@ -22,18 +22,34 @@ final class Buttons {
     void run(Map<String, String> body) throws IOException;
   }
 
+  private interface Query {
+    Map<String, String> run(Map<String, String> body) throws IOException;
+  }
+
   static void addTo(Routes routes, Controls controls) {
     post(routes, "playground/stop", body -> controls.stop(id(body, "node")));
     post(routes, "playground/start", body -> controls.start(id(body, "node")));
     post(routes, "playground/cut", body -> controls.partition(id(body, "node"), true));
     post(routes, "playground/heal", body -> controls.partition(id(body, "node"), false));
-    post(routes, "playground/write", body -> controls.write(id(body, "node")));
+    query(
+        routes,
+        "playground/write",
+        body -> {
+          TestWrite write = controls.write(id(body, "node"));
+          return Map.of("outcome", write.outcome(), "message", write.message());
+        });
     // The log reports how a change ends.
     post(
         routes,
         "playground/add",
         body -> {
           var _ = controls.add(body.get("node"));
+        });
+    post(
+        routes,
+        "playground/join",
+        body -> {
+          var _ = controls.join(id(body, "node"));
         });
     post(
         routes,
@@ -50,17 +66,26 @@ final class Buttons {
   }
 
   private static void post(Routes routes, String path, Action action) {
+    query(
+        routes,
+        path,
+        body -> {
+          action.run(body);
+          return Map.of();
+        });
+  }
+
+  private static void query(Routes routes, String path, Query query) {
     routes.post(
         "/api/" + path,
         request ->
             CompletableFuture.supplyAsync(
-                () -> answer(action, request.body()), Thread::startVirtualThread));
+                () -> answer(query, request.body()), Thread::startVirtualThread));
   }
 
-  private static Reply answer(Action action, String body) {
+  private static Reply answer(Query query, String body) {
     try {
-      action.run(JsonFields.of(body));
-      return Reply.json(Map.of());
+      return Reply.json(query.run(JsonFields.of(body)));
     } catch (IOException | Refusal | IllegalArgumentException refused) {
       return Reply.refused(BAD_REQUEST, String.valueOf(refused.getMessage()));
     }

@@ -1,6 +1,6 @@
 package dev.rediscover.playground;
 
-import dev.rediscover.sharding.SlotSet;
+import dev.rediscover.playground.Change.Outcome;
 import dev.rediscover.sharding.Slots;
 import dev.rediscover.web.ClusterModel;
 import dev.rediscover.web.NodeState;
@@ -8,7 +8,6 @@ import dev.rediscover.web.NodeState.Membership;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class ClusterPlayground extends Playground {
   private static final List<String> SETTINGS = List.of("--cluster-enabled", "yes");
+  private static final String ALONE = "cluster_known_nodes:1\r\n";
 
   private final RemovedNodes removed;
 
@@ -32,18 +32,38 @@ final class ClusterPlayground extends Playground {
     removed.load();
     launchAll(ports, SETTINGS);
     for (NodeProcess node : nodes()) {
+      awaitAnswer(node);
+    }
+    findInterruptedChanges();
+    for (NodeProcess node : nodes()) {
       removed.tell(node);
     }
-    if (isNew || knowNobody()) {
-      new Founding(operator).create(ports, options.primaries());
+    List<Integer> members = members().stream().map(NodeProcess::port).toList();
+    // The last start may have been cut short before the nodes had met.
+    if (isNew || (members.size() > 1 && operator.allReport(members, "INFO", ALONE))) {
+      new Founding(operator).create(members, options.primaries());
     }
-    operator.await("the cluster to serve requests", () -> isServing(ports()));
+    operator.await("the cluster to serve requests", () -> isServing(members));
     return isNew;
   }
 
-  /// Whether the last start was cut short before the nodes had met.
-  private boolean knowNobody() throws IOException {
-    return operator.allReport(ports(), "INFO", "cluster_known_nodes:1\r\n") && ports().size() > 1;
+  /// Completes a removal that has only the deletion left, and recognizes unfinished additions.
+  private void findInterruptedChanges() throws IOException {
+    boolean isFounded = !operator.allReport(ports(), "INFO", ALONE);
+    for (NodeProcess node : nodes()) {
+      String info = operator.ask(node.port(), "CLUSTER", "INFO");
+      boolean isUnused = info.contains(ALONE) && info.contains("cluster_slots_assigned:0\r\n");
+      if (removed.ids().contains(operator.ask(node.port(), "CLUSTER", "MYID"))) {
+        delete(node);
+      } else if (ClusterJoin.isMarked(node) || (isFounded && isUnused)) {
+        node.membership(Membership.UNFINISHED);
+      }
+    }
+  }
+
+  /// The nodes that are neither joining nor leaving.
+  List<NodeProcess> members() {
+    return nodes().stream().filter(node -> node.facts().membership() == Membership.MEMBER).toList();
   }
 
   private boolean isServing(List<Integer> ports) throws IOException {
@@ -85,43 +105,33 @@ final class ClusterPlayground extends Playground {
       requirePrimary(model, primary);
     }
     requireAllShards(model);
-    int seed = model.owners().getFirst().port();
-    NodeProcess node = launch(nextPort(), SETTINGS, Membership.JOINING);
-    var hasMet = new AtomicBoolean();
+    int port = nextPort();
+    ClusterJoin.mark(folder(port), primary);
+    return addition(launch(port, SETTINGS, Membership.JOINING), true);
+  }
+
+  @Override
+  Change join(ClusterModel model, NodeProcess node) throws IOException {
+    requireAllShards(model);
+    requireReachable(node);
+    return addition(node, false);
+  }
+
+  private Change addition(NodeProcess node, boolean isNew) throws IOException {
+    var join = new ClusterJoin(this, node);
+    node.membership(Membership.JOINING);
     return new Change(
         now -> {
           requireReachable(node);
           requireAllShards(now);
         },
-        () -> {
-          awaitAnswer(node);
-          String id = operator.ask(node.port(), "CLUSTER", "MYID");
-          hasMet.set(true);
-          operator.ask(node.port(), "CLUSTER", "MEET", Operator.HOST, "" + seed);
-          operator.await("the new node to join the cluster", () -> hasJoined(node, id));
-          if (primary == null) {
-            SlotMover.rebalance(seed, id, 1, credentials());
-          } else {
-            operator.replicate(node.port(), primary.id());
-          }
-        },
-        _ -> {
-          if (hasMet.get()) {
-            node.membership(Membership.MEMBER);
-          } else {
-            delete(node);
-          }
-        });
+        join::run,
+        join::finish,
+        () -> join.abort(isNew));
   }
 
-  private boolean hasJoined(NodeProcess node, String id) throws IOException {
-    List<Integer> connected =
-        nodes().stream()
-            .filter(each -> each.isRunning() && !each.isCut())
-            .map(NodeProcess::port)
-            .toList();
-    return operator.allReport(connected, "NODES", id)
-        && operator.ask(node.port(), "CLUSTER", "INFO").contains("cluster_state:ok");
+  SlotMover newMover() {
+    return new SlotMover(operator, watch()::latest);
   }
 
   /// A primary gives its slots to the others first, and its replicas follow one of those.
@@ -129,29 +139,30 @@ final class ClusterPlayground extends Playground {
   Change remove(ClusterModel model, NodeState gone) {
     NodeProcess node = process(gone);
     requireAllShards(model);
-    int heir =
-        model.owners().stream()
-            .filter(owner -> !owner.id().equals(gone.id()))
-            .findFirst()
-            .orElseThrow(() -> new Refusal("It is the last primary that owns slots."))
-            .port();
+    if (model.owners().stream().allMatch(owner -> owner.id().equals(gone.id()))) {
+      throw new Refusal("It is the last primary that owns slots.");
+    }
+    Membership before = node.facts().membership();
     node.membership(Membership.LEAVING);
     return new Change(
         ClusterPlayground::requireAllShards,
+        () -> newMover().drain(gone.id()),
+        () -> discard(node, gone.id()),
         () -> {
-          if (model.ownsSlots(gone)) {
-            SlotMover.rebalance(heir, gone.id(), 0, credentials());
-          }
-        },
-        isDrained -> {
-          if (!isDrained) {
-            node.membership(Membership.MEMBER);
-            return;
-          }
-          removed.add(gone.id());
-          delete(node);
-          nodes().forEach(this::tellInBackground);
+          node.membership(before);
+          return Outcome.unfinished("The removal of " + node.port(), "Press Remove to resume it.");
         });
+  }
+
+  /// Deletes a node that owns no slots, and makes the others forget it.
+  ///
+  /// @param id null if no other node can know it
+  void discard(NodeProcess node, @Nullable String id) throws IOException {
+    if (id != null) {
+      removed.add(id);
+    }
+    delete(node);
+    nodes().forEach(this::tellInBackground);
   }
 
   @Override
@@ -170,8 +181,12 @@ final class ClusterPlayground extends Playground {
     guard.check(model);
     return new Change(
         guard,
-        () -> SlotMover.move(SlotSet.of(slot, slot), source.port(), target.id(), credentials()),
-        _ -> {});
+        () -> newMover().move(slot, target),
+        () -> {},
+        () ->
+            Outcome.unfinished(
+                "The migration of slot " + slot,
+                "If the slot does not arrive at " + model.label(target) + ", press Move again."));
   }
 
   @Override
@@ -194,6 +209,9 @@ final class ClusterPlayground extends Playground {
     requireConnected(model, node);
     if (!node.leads()) {
       throw new Refusal(model.label(node) + " is not a primary.");
+    }
+    if (!model.isMember(node)) {
+      throw new Refusal(model.label(node) + " is not fully added.");
     }
   }
 

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// What a user can do to a playground. Nodes are named by ID.
 ///
 /// Faults take effect at once and need no reachable node. Only one [Change] runs at a time, and
-/// it ends as soon as a fault blocks it. Each method throws a [Refusal] if it cannot start. It
-/// observes the nodes before and after it acts, so that the log misses nothing.
+/// it ends as soon as a stop or a partition blocks it. Each method throws a [Refusal] if it cannot
+/// start. It observes the nodes before and after it acts, so that the log misses nothing.
 ///
 /// Thread: any.
 @NullMarked
@@ -39,7 +39,11 @@ final class Controls {
   }
 
   void start(String id) throws IOException {
-    playground.restart(playground.process(find(watch.refresh(), id)));
+    NodeProcess node = playground.process(find(watch.refresh(), id));
+    if (!node.isRunning()) {
+      playground.requireFreePorts(node);
+      playground.restart(node);
+    }
     watch.refresh();
   }
 
@@ -61,14 +65,16 @@ final class Controls {
   }
 
   /// Sends a test write to the node, and logs its reply.
-  void write(String id) {
+  TestWrite write(String id) {
     ClusterModel model = watch.refresh();
     NodeState node = find(model, id);
     if (!playground.process(node).isRunning()) {
       throw new Refusal(node.port() + " is stopped.");
     }
-    watch.note(node.port() + " received a test write: " + playground.writes().send(model, node));
+    TestWrite write = playground.writes().send(model, node);
+    watch.note(write.message());
     watch.refresh();
+    return write;
   }
 
   /// @param primary the ID of the node to replicate, or null for a new primary or Raft member
@@ -76,6 +82,19 @@ final class Controls {
     return begin(
         "add a node",
         model -> playground.add(model, primary == null ? null : find(model, primary)));
+  }
+
+  /// Resumes an unfinished addition, or adds a node to the Raft group that it has left.
+  CompletableFuture<Void> join(String id) throws IOException {
+    return begin(
+        "add the node",
+        model -> {
+          NodeState node = find(model, id);
+          if (model.isMember(node)) {
+            throw new Refusal("It is a member already.");
+          }
+          return playground.join(model, playground.process(node));
+        });
   }
 
   /// Removes the node and deletes its data.
@@ -112,26 +131,40 @@ final class Controls {
     CompletableFuture<Void> done = new CompletableFuture<>();
     Thread.ofVirtual()
         .start(() -> {
-          Throwable failure = run(change);
-          changes.release();
-          if (failure != null) {
-            watch.noteFailure("Could not " + what + ". " + failure.getMessage());
+          String failure;
+          try {
+            failure = run(what, change);
+            if (failure != null) {
+              watch.noteFailure(failure);
+            }
+            watch.refresh();
+          } finally {
+            changes.release();
           }
-          watch.refresh();
-          var _ = failure == null ? done.complete(null) : done.completeExceptionally(failure);
+          var _ =
+              failure == null ? done.complete(null) : done.completeExceptionally(new Refusal(failure));
         });
     return done;
   }
 
-  /// Returns why the change has failed, or null.
-  private @Nullable Throwable run(Change change) {
+  /// Returns what has become of the change and why, or null if it is done.
+  private @Nullable String run(String what, Change change) {
     Throwable failure = supervise(change);
     try {
-      change.end().run(failure == null);
-      return failure;
+      if (failure == null) {
+        change.finish().run();
+        return null;
+      }
+      return change.abort().run().tell(reason(failure));
     } catch (IOException | RuntimeException failed) {
-      return failure == null ? failed : failure;
+      return "The attempt to " + what + " could not be completed or undone. " + reason(failed);
     }
+  }
+
+  private static String reason(Throwable failure) {
+    return failure instanceof Refusal
+        ? String.valueOf(failure.getMessage())
+        : "The reason: " + failure.getMessage() + ".";
   }
 
   private @Nullable Throwable supervise(Change change) {
@@ -147,7 +180,7 @@ final class Controls {
       do {
         hasEnded = worker.join(GUARD_PERIOD);
         try {
-          change.guard().check(watch.refresh());
+          change.guard().check(watch.refresh().withoutDelays());
         } catch (RuntimeException blocked) {
           blocker = blocked;
           worker.interrupt();

@@ -1,5 +1,7 @@
 package dev.rediscover.playground;
 
+import static java.util.Comparator.comparingInt;
+
 import dev.rediscover.acl.Visitors;
 import dev.rediscover.config.SecretArguments;
 import dev.rediscover.ops.CacheRecorder;
@@ -8,7 +10,9 @@ import dev.rediscover.ops.ProcessLocale;
 import dev.rediscover.web.Access;
 import dev.rediscover.web.AdminPort;
 import dev.rediscover.web.ClusterApi;
+import dev.rediscover.web.ClusterModel;
 import dev.rediscover.web.NodeLine;
+import dev.rediscover.web.NodeState;
 import dev.rediscover.web.Routes;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -43,9 +47,9 @@ public final class Main {
       Runtime.getRuntime().addShutdownHook(new Thread(() -> end(playground), "end"));
       System.out.println("Starting the nodes ...");
       boolean isNew = playground.start();
-      List<NodeLine> lines = playground.awaitBeliefs();
+      ClusterModel model = playground.awaitMembers();
       int page = openPage(options, playground);
-      show(options, lines, isNew, page);
+      show(options, model, isNew, page);
       CacheRecorder.start();
       Thread.currentThread().join();
     } catch (IllegalArgumentException wrong) {
@@ -84,12 +88,15 @@ public final class Main {
     ClusterApi.addTo(routes, playground.watch());
     Buttons.addTo(routes, new Controls(playground));
     AdminPort.onLoopback(port, routes, access, playground.watch());
+    playground.watch().observeContinuously();
     return port;
   }
 
   /// The nodes, and what to type next.
   private static void show(
-      PlaygroundOptions options, List<NodeLine> lines, boolean isNew, int page) {
+      PlaygroundOptions options, ClusterModel model, boolean isNew, int page) {
+    List<NodeState> nodes = model.nodes().stream().sorted(comparingInt(NodeState::port)).toList();
+    List<NodeLine> lines = nodes.stream().filter(model::isMember).map(NodeState::line).toList();
     String them = options.agrees() ? "Raft group" : "cluster";
     StringBuilder text = new StringBuilder();
     text.append(
@@ -103,6 +110,12 @@ public final class Main {
       text.append(
           String.format(
               Locale.ROOT, "  %-15s  %-8s  %s%n", line.name(), role(line, options), what));
+    }
+    for (NodeState node : nodes) {
+      if (!model.isMember(node)) {
+        String name = node.line().name();
+        text.append(String.format(Locale.ROOT, "  %-15s  no member: add or remove it on the page%n", name));
+      }
     }
     String password = options.setting("requirepass").isEmpty() ? "" : " -a <password>";
     int first = lines.getFirst().port();

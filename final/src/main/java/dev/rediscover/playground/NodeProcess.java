@@ -4,6 +4,7 @@ import dev.rediscover.config.SecretArguments;
 import dev.rediscover.ops.CacheRecorder;
 import dev.rediscover.web.NodeState.Facts;
 import dev.rediscover.web.NodeState.Membership;
+import dev.rediscover.web.Survey;
 import java.io.IOException;
 import java.io.Writer;
 import java.lang.management.ManagementFactory;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /// A node of the playground: a process with a port and a folder, which both stay the same when it is started again.
 ///
@@ -30,7 +32,12 @@ final class NodeProcess {
   private final int port;
   private final Path folder;
   private final List<String> flags;
+  private final Consumer<String> onFailure;
   private Process process;
+
+  /// Whether the playground has asked the current process to end, or has killed it.
+  private boolean isEnded;
+
   private Writer orders;
   private boolean isCut;
   private boolean isSlow;
@@ -39,7 +46,9 @@ final class NodeProcess {
   /// @param folder where its files are
   /// @param flags its settings, but for port and folder
   /// @param isSlow whether it has a very long election timeout until it is first killed
-  NodeProcess(int port, Path folder, List<String> flags, boolean isSlow) {
+  /// @param onFailure is told why the process has failed on its own
+  NodeProcess(int port, Path folder, List<String> flags, boolean isSlow, Consumer<String> onFailure) {
+    this.onFailure = onFailure;
     this.isSlow = isSlow;
     this.port = port;
     this.folder = folder;
@@ -71,6 +80,19 @@ final class NodeProcess {
             .start();
     orders = process.outputWriter();
     isCut = false;
+    isEnded = false;
+    var _ = process.onExit().thenAcceptAsync(this::reportExit, Thread::startVirtualThread);
+  }
+
+  private void reportExit(Process exited) {
+    synchronized (this) {
+      if (isEnded || !exited.equals(process) || exited.exitValue() == 0) {
+        return;
+      }
+    }
+    String lastLine = lastWords().lines().reduce("", (_, line) -> line);
+    onFailure.accept(
+        port + " exited with status " + exited.exitValue() + ". Its log ends with: " + lastLine);
   }
 
   /// It is started as this process was: with the same JVM, its flags and the same classes.
@@ -81,6 +103,7 @@ final class NodeProcess {
     // The playground records the cache itself, because a node may be killed at any time.
     command.removeIf(option -> option.startsWith("-D" + CacheRecorder.PROPERTY));
     command.removeIf(CacheOption::isOutdated);
+    command.add("-D" + Survey.OBSERVER_PROPERTY + "=" + PlaygroundObserver.CLIENT_NAME);
     command.addAll(
         List.of("-Drediscover.playground=yes", "-cp", System.getProperty("java.class.path"), MAIN));
     return command;
@@ -108,12 +131,6 @@ final class NodeProcess {
     return isRunning() && isCut;
   }
 
-  /// Whether the page may ask for its state. A slow leader would not answer in a partition, and
-  /// the unanswered request would hold back the replies to all later ones.
-  synchronized boolean isObservable() {
-    return isRunning() && !(isSlow && isCut);
-  }
-
   /// Notes whether it has been cut off from the others.
   synchronized void isCut(boolean yes) {
     isCut = yes;
@@ -131,13 +148,15 @@ final class NodeProcess {
   /// As a power cut: it has no time to do anything.
   synchronized void kill() {
     isSlow = false;
+    isEnded = true;
     if (process != null) {
       process.destroyForcibly().onExit().join();
     }
   }
 
   /// Tells it to end in good order, and does not wait.
-  void end() {
+  synchronized void end() {
+    isEnded = true;
     say("end");
   }
 

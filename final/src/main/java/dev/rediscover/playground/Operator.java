@@ -5,6 +5,7 @@ import dev.rediscover.web.NodeClient.Credentials;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 
 /// Sends commands to the nodes of the playground, as an operator would, and waits until they have had their effect.
 ///
@@ -41,6 +42,23 @@ final class Operator {
     }
   }
 
+  /// Something that a node may be unable to do for a while.
+  interface Attempt<T> {
+    T run() throws IOException;
+  }
+
+  /// Repeats an attempt until it has a result.
+  <T> T retry(String what, Attempt<T> attempt) throws IOException {
+    var result = new AtomicReference<T>();
+    await(
+        what,
+        () -> {
+          result.set(attempt.run());
+          return true;
+        });
+    return result.get();
+  }
+
   void await(String what, Condition condition) throws IOException {
     long end = System.nanoTime() + PATIENCE_NANOS;
     IOException why = null;
@@ -49,12 +67,14 @@ final class Operator {
         if (condition.isTrue()) {
           return;
         }
+        why = null;
       } catch (IOException notYet) {
         why = notYet;
       }
       pause(PAUSE_MILLIS);
     }
-    throw new IOException("timed out waiting for " + what, why);
+    String reason = why == null ? "" : ": " + why.getMessage();
+    throw new IOException("timed out waiting for " + what + reason, why);
   }
 
   static void pause(long millis) throws IOException {

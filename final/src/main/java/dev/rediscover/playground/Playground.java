@@ -1,14 +1,14 @@
 package dev.rediscover.playground;
 
-import static java.util.Comparator.comparingInt;
-
+import dev.rediscover.web.Belief;
 import dev.rediscover.web.ClusterModel;
 import dev.rediscover.web.ClusterWatch;
 import dev.rediscover.web.NodeClient.Credentials;
-import dev.rediscover.web.NodeLine;
 import dev.rediscover.web.NodeState;
 import dev.rediscover.web.NodeState.Membership;
+import dev.rediscover.web.Quorum;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,6 @@ abstract class Playground {
 
   final PlaygroundOptions options;
   final Operator operator;
-  private final Credentials credentials;
   private final TestWrites writes;
   private final PlaygroundObserver observer;
   private final ClusterWatch watch;
@@ -37,7 +36,7 @@ abstract class Playground {
 
   Playground(PlaygroundOptions options) {
     this.options = options;
-    this.credentials = new Credentials("", options.setting("requirepass"));
+    var credentials = new Credentials("", options.setting("requirepass"));
     this.operator = new Operator(credentials);
     this.writes = new TestWrites(credentials);
     this.observer =
@@ -45,7 +44,8 @@ abstract class Playground {
     this.watch = new ClusterWatch(observer::observe);
   }
 
-  /// Starts the nodes that are in the folder, or new ones if there are none.
+  /// Starts the nodes that are in the folder, or new ones if there are none. [#awaitMembers] comes
+  /// next.
   ///
   /// @return whether they are new
   /// @throws IOException the message is for the user
@@ -60,8 +60,11 @@ abstract class Playground {
   /// Starts a new node, and returns the change that makes it a member.
   ///
   /// @param primary the node that it is to replicate, or null
-  /// @throws Refusal as do [#remove] and [#move], before anything has changed
+  /// @throws Refusal as do [#join], [#remove] and [#move], before anything has changed
   abstract Change add(ClusterModel model, @Nullable NodeState primary) throws IOException;
+
+  /// Returns the change that makes an outsider a member.
+  abstract Change join(ClusterModel model, NodeProcess node) throws IOException;
 
   abstract Change remove(ClusterModel model, NodeState node);
 
@@ -69,10 +72,6 @@ abstract class Playground {
 
   /// The IDs of removed nodes that the others may still mention.
   abstract Set<String> removed();
-
-  final Credentials credentials() {
-    return credentials;
-  }
 
   final TestWrites writes() {
     return writes;
@@ -106,12 +105,23 @@ abstract class Playground {
     List<String> flags = new ArrayList<>(options.flags());
     flags.addAll(settings);
     boolean isSlow = nodes.isEmpty() && Boolean.getBoolean(SLOW_MEMBER_PROPERTY);
-    NodeProcess node =
-        new NodeProcess(port, options.folder().toAbsolutePath().resolve("" + port), flags, isSlow);
+    NodeProcess node = new NodeProcess(port, folder(port), flags, isSlow, watch::noteFailure);
     node.membership(membership);
     node.start();
     nodes.put(port, node);
     return node;
+  }
+
+  final Path folder(int port) {
+    return options.folder().toAbsolutePath().resolve("" + port);
+  }
+
+  final void requireFreePorts(NodeProcess node) {
+    Ports.taken(node.port(), options)
+        .ifPresent(port -> {
+          throw new Refusal(
+              node.port() + " cannot start, because port " + port + " is in use by another process.");
+        });
   }
 
   /// The ports that the nodes had when they last ran, or new ones if there are none.
@@ -128,24 +138,41 @@ abstract class Playground {
     for (int port : ports) {
       launch(port, settings, Membership.MEMBER);
     }
-    for (NodeProcess node : nodes()) {
-      awaitAnswer(node);
-    }
   }
 
-  /// Waits until every node has told its ID and its role, before the page logs any event.
-  ///
-  /// @return the nodes' lines, by port
-  final List<NodeLine> awaitBeliefs() throws IOException {
-    List<NodeState> seen = new ArrayList<>();
-    operator.await(
-        "the nodes to report their roles",
-        () -> {
-          seen.clear();
-          seen.addAll(observer.observe().nodes());
-          return seen.stream().allMatch(node -> node.isConnected() || !node.line().isMyself());
-        });
-    return seen.stream().map(NodeState::line).sorted(comparingInt(NodeLine::port)).toList();
+  /// Waits until every member has told its ID and its role, before the page logs any event.
+  /// Outsiders may never be ready, and do not count.
+  final ClusterModel awaitMembers() throws IOException {
+    ClusterModel model =
+        operator.retry(
+            "the nodes",
+            () -> {
+              ClusterModel now = observer.observe();
+              if (nodes().stream().allMatch(NodeProcess::isRunning)) {
+                requireReady(now);
+              }
+              return now;
+            });
+    for (NodeProcess node : nodes()) {
+      requireStarted(node);
+    }
+    return model;
+  }
+
+  private static void requireReady(ClusterModel model) throws IOException {
+    for (NodeState node : model.nodes()) {
+      Belief belief = node.current();
+      if (node.line().isMyself() && model.isMember(node) && belief == null) {
+        throw new IOException(model.label(node) + " is not ready");
+      } else if (model.isMember(node) && belief != null && !belief.isClusterUp()) {
+        throw new IOException(model.label(node) + " reports that the cluster is down");
+      }
+    }
+    for (Quorum quorum : model.quorums()) {
+      if (quorum.leader().isEmpty() || !quorum.isCommitted()) {
+        throw new IOException("the Raft group has no leader. " + quorum.count());
+      }
+    }
   }
 
   final int nextPort() throws IOException {
@@ -156,6 +183,10 @@ abstract class Playground {
     operator.await(
         "node " + node.port() + " to respond",
         () -> !node.isRunning() || operator.ask(node.port(), "PING").equals("PONG"));
+    requireStarted(node);
+  }
+
+  private static void requireStarted(NodeProcess node) throws IOException {
     if (!node.isRunning()) {
       throw new IOException("node " + node.port() + " did not start:\n" + node.lastWords());
     }

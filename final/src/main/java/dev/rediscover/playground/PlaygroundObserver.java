@@ -20,13 +20,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /// Builds the model of a playground from the facts about its processes and each node's answer.
 ///
 /// Thread: one at a time.
 @NullMarked
 final class PlaygroundObserver {
+  static final String CLIENT_NAME = "playground-observer";
+
   /// A process has one member for each Raft group.
   private record Member(NodeProcess process, int group, int port) {}
 
@@ -35,9 +36,8 @@ final class PlaygroundObserver {
   private final TestWrites writes;
   private final Supplier<List<NodeProcess>> processes;
   private final Supplier<Set<String>> removedIds;
-  private final Survey survey = new Survey();
+  private final Survey survey = new Survey(CLIENT_NAME);
   private Map<Member, NodeState> states = Map.of();
-  private @Nullable ClusterModel last;
   private List<NodeState> lastOutsiders = List.of();
 
   PlaygroundObserver(
@@ -59,7 +59,7 @@ final class PlaygroundObserver {
     Map<Target, NodeReport> answers =
         survey.ask(
             members.stream()
-                .filter(member -> member.process().isObservable())
+                .filter(member -> member.process().isRunning())
                 .map(member -> target(member, member.process().facts()))
                 .collect(toSet()));
     Map<Member, NodeState> next = new HashMap<>();
@@ -71,9 +71,7 @@ final class PlaygroundObserver {
       NodeState old =
           states.getOrDefault(
               member, NodeState.unknown(Operator.HOST, member.port(), member.group()));
-      NodeReport answer = answers.get(target(member, facts));
-      boolean isHeld = answer == null && last != null && last.holdsReplies(old);
-      NodeState state = (isHeld ? old.withoutMisses() : old).next(facts, answer);
+      NodeState state = old.next(facts, answers.get(target(member, facts)));
       next.put(member, state);
       nodes.add(state);
     }
@@ -83,7 +81,6 @@ final class PlaygroundObserver {
       nodes.addAll(outsiders(nodes));
     }
     var model = new ClusterModel(mode, null, nodes, null);
-    last = model;
     return new ClusterModel(mode, null, nodes, writes.check(write, model));
   }
 

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The ports of the nodes. Each node has two, the second for the other nodes, and a folder named after the first.
@@ -39,7 +41,7 @@ final class Ports {
       if (port > PlaygroundOptions.PORT_MAX) {
         throw new IOException("cannot find " + count + " free ports starting at " + from);
       }
-      if (areFree(port, options)) {
+      if (taken(port, options).isEmpty()) {
         ports.add(port);
       }
     }
@@ -49,21 +51,20 @@ final class Ports {
   /// @throws IOException if one of them is taken
   static void check(List<Integer> ports, PlaygroundOptions options) throws IOException {
     for (int port : ports) {
-      if (!areFree(port, options)) {
+      OptionalInt taken = taken(port, options);
+      if (taken.isPresent()) {
         throw new IOException(
-            "port "
-                + port
-                + " or "
-                + (port + BUS_DISTANCE)
-                + " is in use: is this playground already running?");
+            "port " + taken.getAsInt() + " is in use: is this playground already running?");
       }
     }
   }
 
-  /// Whether a node can have all ports that it needs.
-  private static boolean areFree(int port, PlaygroundOptions options) {
+  /// The first port that a node needs and cannot have.
+  static OptionalInt taken(int port, PlaygroundOptions options) {
     return options.ports(port).stream()
-        .allMatch(each -> isFree(each) && isFree(each + BUS_DISTANCE));
+        .flatMapToInt(each -> IntStream.of(each, each + BUS_DISTANCE))
+        .filter(each -> !isFree(each))
+        .findFirst();
   }
 
   static boolean isFree(int port) {

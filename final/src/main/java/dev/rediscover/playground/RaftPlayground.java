@@ -1,6 +1,8 @@
 package dev.rediscover.playground;
 
+import dev.rediscover.playground.Change.Outcome;
 import dev.rediscover.web.ClusterModel;
+import dev.rediscover.web.NodeReport;
 import dev.rediscover.web.NodeState;
 import dev.rediscover.web.NodeState.Membership;
 import dev.rediscover.web.Quorum;
@@ -32,9 +34,6 @@ final class RaftPlayground extends Playground {
     boolean isNew = Ports.known(options.folder()).isEmpty();
     List<Integer> ports = choosePorts();
     launchAll(ports, List.of("--raft-members", addresses(ports)));
-    operator.await(
-        "the Raft group to elect a leader",
-        () -> operator.allReport(ports, "INFO", "cluster_state:ok"));
     return isNew;
   }
 
@@ -65,10 +64,41 @@ final class RaftPlayground extends Playground {
   @Override
   Change add(ClusterModel model, @Nullable NodeState primary) throws IOException {
     requireMajority(model);
-    int port = nextPort();
+    return addition(launchEmpty(nextPort()), true);
+  }
+
+  /// A node that has left keeps closing its log, so it starts again empty, and the leader sends it
+  /// the data.
+  @Override
+  Change join(ClusterModel model, NodeProcess node) throws IOException {
+    requireMajority(model);
+    if (!isOutsider(model, node)) {
+      requireReachable(node);
+      node.membership(Membership.JOINING);
+      return addition(node, false);
+    }
+    node.kill();
+    requireFreePorts(node);
+    Ports.deleteFolder(node.folder());
+    return addition(launchEmpty(node.port()), false);
+  }
+
+  /// Whether it is certain that the process is a member of no group.
+  private boolean isOutsider(ClusterModel model, NodeProcess node) {
+    List<Integer> ports = options.ports(node.port());
+    return model.quorums().stream()
+        .allMatch(quorum -> quorum.isCommitted() && ports.stream().noneMatch(quorum::has));
+  }
+
+  private NodeProcess launchEmpty(int port) throws IOException {
     List<String> settings = List.of("--raft-members", address(port), "--raft-join", "yes");
     NodeProcess node = launch(port, settings, Membership.JOINING);
     applyPartitions();
+    return node;
+  }
+
+  /// @param isNew whether the node did not exist before, so that undoing deletes it
+  private Change addition(NodeProcess node, boolean isNew) {
     var isProposed = new AtomicBoolean();
     return new Change(
         now -> {
@@ -80,14 +110,23 @@ final class RaftPlayground extends Playground {
           isProposed.set(true);
           reconfigure(node, true);
         },
-        _ -> {
-          // A proposal can commit after a failure, so the node must stay.
-          if (isProposed.get()) {
-            node.membership(Membership.MEMBER);
-          } else {
-            delete(node);
+        () -> node.membership(Membership.MEMBER),
+        () -> {
+          if (isProposed.get() || !isNew) {
+            return unfinished(
+                "addition", node, "Press Add to group to resume it, or Remove to undo it.");
           }
+          delete(node);
+          applyPartitions();
+          return Outcome.undone("The addition of " + node.port());
         });
+  }
+
+  /// A proposal can commit after a failure, so the node must stay.
+  private static Outcome unfinished(String change, NodeProcess node, String advice) {
+    node.membership(Membership.MEMBER);
+    return Outcome.unfinished(
+        "The " + change + " of " + node.port(), "The group may still commit it. " + advice);
   }
 
   @Override
@@ -108,36 +147,38 @@ final class RaftPlayground extends Playground {
         };
     guard.check(model);
     node.membership(Membership.LEAVING);
+    if (isOutsider(model, node)) {
+      // An addition that the leader has begun must not complete after this.
+      node.kill();
+    }
     return new Change(
         guard,
         () -> reconfigure(node, false),
-        hasLeft -> {
-          if (hasLeft) {
-            delete(node);
-            applyPartitions();
-          } else {
-            node.membership(Membership.MEMBER);
-          }
-        });
+        () -> {
+          delete(node);
+          applyPartitions();
+        },
+        () -> unfinished("removal", node, "Press Remove to resume it."));
   }
 
-  /// Asks the leader of each group until the node is a member, or is not one.
+  /// Asks the leader of each group until it is committed that the node is a member, or is not one.
   private void reconfigure(NodeProcess node, boolean isMember) throws IOException {
     List<Integer> ports = options.ports(node.port());
     for (int port : ports) {
       operator.await(
           "the membership change to commit",
           () -> {
+            Quorum seen = watch().latest().quorums().get(ports.indexOf(port));
             int leader =
-                watch()
-                    .latest()
-                    .quorums()
-                    .get(ports.indexOf(port))
-                    .leader()
-                    .orElseThrow(() -> new IOException("the group has no leader"))
-                    .port();
-            if (operator.list(leader, "RAFT", "NODES").contains(address(port)) == isMember) {
-              return true;
+                seen.leader().orElseThrow(() -> new IOException("the group has no leader")).port();
+            // A leader sends this reply only after a majority has confirmed its leadership.
+            var report = NodeReport.of(operator.ask(leader, "INFO", "raft"), "", "");
+            if (!report.isRaftConfigCommitted() || !"1".equals(report.info().get("raft_leads"))) {
+              return false;
+            }
+            if (report.raftMembers().contains(address(port)) == isMember) {
+              // The page must know it before the node stops being called joining or leaving.
+              return seen.isCommitted() && seen.has(port) == isMember;
             }
             operator.ask(leader, "RAFT", isMember ? "ADD" : "REMOVE", address(port));
             return false;

@@ -1,99 +1,124 @@
 package dev.rediscover.playground;
 
-import dev.rediscover.sharding.SlotSet;
-import dev.rediscover.web.NodeClient;
-import dev.rediscover.web.NodeClient.Credentials;
+import dev.rediscover.web.ClusterModel;
 import dev.rediscover.web.NodeLine;
+import dev.rediscover.web.NodeState;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
 
-/// Has nodes move their slots while clients go on, and waits until they are there.
+/// Migrates slots until they are where they should be. Each round waits for the running migrations
+/// and orders those that are still missing, so it survives a stall or a failover, and resumes the
+/// work of an earlier mover.
 ///
 /// Thread: one.
+@NullMarked
 final class SlotMover {
-  private static final int PATIENCE_MILLIS = 10_000;
-  private static final long PAUSE_MILLIS = 20;
+  private static final long ROUND_MILLIS = 50;
   private static final Set<String> ENDS = Set.of("success", "failed", "cancelled");
 
-  private final Credentials credentials;
+  /// A stall can fail a migration, but a target that refuses the data fails all of them.
+  private static final int FAILED_ROUNDS_MAX = 3;
 
-  private SlotMover(Credentials credentials) {
-    this.credentials = credentials;
+  private final Operator operator;
+  private final Supplier<ClusterModel> latest;
+  private final Set<String> knownFailures = new HashSet<>();
+  private int failedRounds;
+  private volatile boolean hasOrdered;
+
+  SlotMover(Operator operator, Supplier<ClusterModel> latest) {
+    this.operator = operator;
+    this.latest = latest;
   }
 
-  /// Moves slots from one node to another.
+  /// Whether a slot may have begun to move.
   ///
-  /// @param port of the node that has them
-  /// @param target the id of the node that gets them
-  /// @throws IOException if they stay where they are
-  static void move(SlotSet slots, int port, String target, Credentials credentials)
-      throws IOException {
-    SlotMover mover = new SlotMover(credentials);
-    List<String> words = new ArrayList<>(List.of("CLUSTER", "MIGRATESLOTS", "SLOTSRANGE"));
-    slots.forEachRange((first, last) -> words.addAll(List.of("" + first, "" + last)));
-    words.addAll(List.of("NODE", target));
-    mover.list(port, words.toArray(String[]::new));
-    String failure = mover.awaitEnd(port);
-    if (failure != null) {
-      throw new IOException("slot migration failed: " + failure);
-    }
+  /// Thread: any.
+  boolean hasOrdered() {
+    return hasOrdered;
   }
 
-  /// Spreads all slots evenly again.
-  ///
-  /// @param port of any node
-  /// @param id a node that is to have its share from now on, or no slot
-  /// @param weight 1 or 0
-  /// @throws IOException if it stopped in the middle: what has moved stays there
-  static void rebalance(int port, String id, int weight, Credentials credentials)
-      throws IOException {
-    SlotMover mover = new SlotMover(credentials);
-    List<String> plan = mover.list(port, "CLUSTER", "REBALANCE", "WEIGHT", id, "" + weight);
-    while (!plan.isEmpty()) {
-      String failure = null;
-      for (int source : mover.sources(port, plan)) {
-        String reason = mover.awaitEnd(source);
-        failure = reason == null ? failure : reason;
+  /// Moves a slot to a node, or to its successor.
+  void move(int slot, NodeState target) throws IOException {
+    repeat(() -> {
+      ClusterModel model = latest.get();
+      NodeState to = model.primaryOf(model.find(target.id()).orElse(target));
+      if (view(to.port()).stream().anyMatch(line -> line.isMyself() && line.owns(slot))) {
+        return true;
       }
-      if (failure != null) {
-        throw new IOException("rebalancing is incomplete: " + failure);
+      int from = model.owner(slot).orElseThrow(() -> new IOException("it has no owner")).port();
+      order(from, "CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", "" + slot, "" + slot, "NODE", to.id());
+      return false;
+    });
+  }
+
+  /// Gives a primary its share of the slots.
+  void fill(int port, String id) throws IOException {
+    repeat(() -> {
+      if (operator.list(port, "CLUSTER", "REBALANCE", "WEIGHT", id, "1", "SIMULATE").isEmpty()) {
+        return true;
       }
-      // Whoever is asked may not have heard of the last ones.
-      Operator.pause(PAUSE_MILLIS);
-      plan = mover.list(port, "CLUSTER", "REBALANCE", "WEIGHT", id, "" + weight, "SIMULATE");
+      order(port, "CLUSTER", "REBALANCE", "WEIGHT", id, "1");
+      return false;
+    });
+  }
+
+  /// Spreads a node's slots over the other primaries, until none of them believes that it has any.
+  void drain(String id) throws IOException {
+    repeat(() -> {
+      for (NodeState owner : latest.get().owners()) {
+        if (view(owner.port()).stream()
+            .anyMatch(line -> line.id().equals(id) && !line.slots().isEmpty())) {
+          order(owner.port(), "CLUSTER", "REBALANCE", "WEIGHT", id, "0");
+          return false;
+        }
+      }
+      return true;
+    });
+  }
+
+  private List<NodeLine> view(int port) throws IOException {
+    return NodeLine.all(operator.ask(port, "CLUSTER", "NODES"));
+  }
+
+  private void order(int port, String... command) throws IOException {
+    hasOrdered = true;
+    operator.list(port, command);
+  }
+
+  /// Only errors count against the time limit, because a migration may take any time.
+  private void repeat(Operator.Condition round) throws IOException {
+    while (!operator.retry("the slots to move", () -> isIdle() && round.isTrue())) {
+      Operator.pause(ROUND_MILLIS);
     }
   }
 
-  private List<String> list(int port, String... words) throws IOException {
-    try (NodeClient node = new NodeClient(Operator.HOST, port, credentials, PATIENCE_MILLIS)) {
-      return node.list(words);
+  /// @throws Refusal if migrations keep failing
+  private boolean isIdle() throws IOException {
+    List<String> migrations = new ArrayList<>();
+    for (NodeState owner : latest.get().owners()) {
+      migrations.addAll(operator.list(owner.port(), "CLUSTER", "GETSLOTMIGRATIONS"));
     }
-  }
-
-  /// The ports of the nodes that are to give slots away.
-  private List<Integer> sources(int port, List<String> plan) throws IOException {
-    List<String> ids = values(plan, "source_node");
-    return NodeLine.all(list(port, "CLUSTER", "NODES").getFirst()).stream()
-        .filter(line -> ids.contains(line.id()))
-        .map(NodeLine::port)
-        .toList();
-  }
-
-  /// Waits until nothing leaves a node any more.
-  ///
-  /// @return why the newest move has failed, or null if it hasn't
-  private String awaitEnd(int port) throws IOException {
-    List<String> moves = list(port, "CLUSTER", "GETSLOTMIGRATIONS");
-    while (!ENDS.containsAll(values(moves, "state"))) {
-      Operator.pause(PAUSE_MILLIS);
-      moves = list(port, "CLUSTER", "GETSLOTMIGRATIONS");
+    List<String> states = values(migrations, "state");
+    if (!ENDS.containsAll(states)) {
+      return false;
     }
-    return moves.isEmpty() || field(moves, "state").equals("success")
-        ? null
-        : field(moves, "message");
+    List<String> names = values(migrations, "name");
+    List<String> reasons = new ArrayList<>();
+    for (int i = 0; i < states.size(); i++) {
+      if (!states.get(i).equals("success") && knownFailures.add(names.get(i))) {
+        reasons.add(values(migrations, "message").get(i));
+      }
+    }
+    if (hasOrdered && !reasons.isEmpty() && ++failedRounds == FAILED_ROUNDS_MAX) {
+      throw new Refusal("A slot migration keeps failing: " + reasons.getFirst() + ".");
+    }
+    return true;
   }
 
   /// Returns every value of a field, from a list of alternating names and values.
@@ -102,10 +127,5 @@ final class SlotMover {
         .filter(i -> pairs.get(2 * i).equals(name))
         .mapToObj(i -> pairs.get(2 * i + 1))
         .toList();
-  }
-
-  /// That of the newest move.
-  private static String field(List<String> moves, String name) {
-    return moves.get(moves.indexOf(name) + 1);
   }
 }

@@ -21,6 +21,9 @@ final class TestWrites {
   private static final String KEY = "page:writes";
   private static final int SLOT = Slots.of(Slice.of(KEY));
 
+  /// Less than the time that the admin port gives a request.
+  private static final int REPLY_TIMEOUT_MILLIS = 15_000;
+
   /// The last acknowledged write.
   ///
   /// @param holder the port of the last primary that is known to have had it
@@ -34,11 +37,11 @@ final class TestWrites {
     this.credentials = credentials;
   }
 
-  /// Writes as a client that knows only this node, and returns a few words on the reply.
-  String send(ClusterModel model, NodeState node) {
+  /// Writes as a client that knows only this node.
+  TestWrite send(ClusterModel model, NodeState node) {
     int port = node.port();
-    try {
-      long counter = Long.parseLong(new Operator(credentials).ask(port, "INCR", KEY));
+    try (var client = new NodeClient(Operator.HOST, port, credentials, REPLY_TIMEOUT_MILLIS)) {
+      long counter = Long.parseLong(client.ask("INCR", KEY));
       // A primary that has been replaced discards its data, whatever the successor's counter is.
       LostWrite lost =
           model
@@ -48,14 +51,9 @@ final class TestWrites {
               .map(owner -> new LostWrite(counter, port, owner.port()))
               .orElse(null);
       last.set(new Acknowledged(counter, port, port, lost));
-      return "done, the counter is " + counter;
+      return TestWrite.succeeded(port, counter, !model.quorums().isEmpty());
     } catch (IOException failed) {
-      String reply = String.valueOf(failed.getMessage());
-      if (reply.startsWith("MOVED ")) {
-        return "redirected to " + reply.substring(reply.lastIndexOf(':') + 1);
-      }
-      boolean isErrorReply = reply.matches("[A-Z]{3,} .*");
-      return isErrorReply ? reply : "no reply, so it may or may not have taken effect";
+      return TestWrite.failed(port, failed);
     }
   }
 
@@ -77,7 +75,8 @@ final class TestWrites {
       return write.lost();
     }
     NodeState owner = model.owner(SLOT).filter(NodeState::isConnected).orElse(null);
-    if (write == null || owner == null || model.holdsReplies(owner)) {
+    // A Raft leader without a majority would hold the reply.
+    if (write == null || owner == null || (!model.quorums().isEmpty() && !model.leads(owner))) {
       return null;
     }
     try (var client = new NodeClient(Operator.HOST, owner.port(), credentials)) {

@@ -11,15 +11,14 @@ import org.jspecify.annotations.Nullable;
 /// @param view all of those lines
 @NullMarked
 public record Belief(NodeLine self, List<NodeLine> view, NodeReport report) {
-  /// Returns null for a Raft member that has not opened its log or is not in its own
-  /// configuration, because its replies are then only placeholders.
+  /// Returns null for a cluster node that is loading, and for a Raft member that has not opened its
+  /// log or is not in its own configuration, because their replies do not say who they are.
   static @Nullable Belief of(NodeReport report) {
     if (report.agrees() && report.number("raft_term") == null) {
       return null;
     }
-    boolean isStandalone = !report.agrees() && report.nodes().isEmpty();
     List<NodeLine> view =
-        isStandalone ? List.of(NodeLine.alone(report)) : NodeLine.all(report.nodes());
+        report.isStandalone() ? List.of(NodeLine.alone(report)) : NodeLine.all(report.nodes());
     return view.stream()
         .filter(NodeLine::isMyself)
         .findFirst()
@@ -50,12 +49,17 @@ public record Belief(NodeLine self, List<NodeLine> view, NodeReport report) {
     return Objects.requireNonNullElse(report.number("raft_term"), 0L);
   }
 
-  long lastIndex() {
-    return Objects.requireNonNullElse(report.number("raft_last_index"), -1L);
+  MemberLog log() {
+    return MemberLog.of(report);
   }
 
-  boolean isClusterUp() {
+  public boolean isClusterUp() {
     return !"fail".equals(report.cluster().get("cluster_state"));
+  }
+
+  /// Whether it answers `CLUSTERDOWN` for the keys of its shard or Raft group.
+  boolean refusesClients() {
+    return report.agrees() ? "".equals(report.info().get("raft_leader")) : !isClusterUp();
   }
 
   boolean hasLostItsPrimary() {

@@ -90,6 +90,12 @@ public final class ClusterModel {
     }
   }
 
+  /// The model as it will be once every slow, starting or loading node answers.
+  public ClusterModel withoutDelays() {
+    return new ClusterModel(
+        mode, self, nodes.stream().map(NodeState::withoutDelay).toList(), lostWrite);
+  }
+
   Mode mode() {
     return mode;
   }
@@ -159,7 +165,7 @@ public final class ClusterModel {
   }
 
   /// The primary of the node's shard. A replaced primary belongs to the shard of its successor.
-  NodeState primaryOf(NodeState node) {
+  public NodeState primaryOf(NodeState node) {
     NodeState at = node;
     // Outdated beliefs can form a cycle.
     for (int steps = 0; steps < nodes.size() && !ownsSlots(at); steps++) {
@@ -172,12 +178,31 @@ public final class ClusterModel {
   }
 
   /// Whether the node has finished joining, and has not been removed from its Raft group.
-  boolean isMember(NodeState node) {
-    return node.facts().membership() != Membership.JOINING
+  public boolean isMember(NodeState node) {
+    Membership membership = node.facts().membership();
+    return (membership == Membership.MEMBER || membership == Membership.LEAVING)
         && (mode != Mode.GROUP
             || quorums.stream()
                 .flatMap(quorum -> quorum.members().stream())
                 .anyMatch(member -> member.id().equals(node.id())));
+  }
+
+  /// Whether the node is no member, and no change is in progress for it.
+  boolean isOutsider(NodeState node) {
+    return !isMember(node) && !node.facts().membership().isChanging();
+  }
+
+  /// A node that has left its Raft group closes its log, which is not a fault.
+  @Nullable String fault(NodeState node) {
+    boolean hasLeft = mode == Mode.GROUP && isOutsider(node) && node.status().isLoading();
+    return hasLeft && !node.facts().isPartitioned() ? null : node.fault();
+  }
+
+  /// Whether it is the leader of a Raft group, and can commit.
+  public boolean leads(NodeState node) {
+    return quorums.stream()
+        .flatMap(quorum -> quorum.leader().stream())
+        .anyMatch(leader -> leader.id().equals(node.id()));
   }
 
   /// What a running node believes although it is no longer true, in words that follow its label.
@@ -186,24 +211,12 @@ public final class ClusterModel {
       return null;
     }
     if (mode == Mode.GROUP) {
-      boolean leads =
-          quorums.stream()
-              .flatMap(quorum -> quorum.leader().stream())
-              .anyMatch(leader -> leader.id().equals(node.id()));
-      return leads ? null : "still believes that it leads term " + node.term();
+      return leads(node) ? null : "still believes that it leads term " + node.term();
     }
     int claimed = node.line().slotCount();
     return claimed == 0 || ownsSlots(node)
         ? null
         : "still believes that it is the primary of " + Words.count(claimed, "slot");
-  }
-
-  /// A Raft leader holds every reply, even to INFO, until a majority confirms its leadership or it
-  /// steps down. So if it has no majority, its silence means that its last answer still holds.
-  public boolean holdsReplies(NodeState node) {
-    return mode == Mode.GROUP
-        && outdatedBelief(node) != null
-        && (node.facts().isPartitioned() || !quorums.get(node.group()).hasMajority());
   }
 
   /// `fail` or `fail?` if a connected peer says so of a node that does have a fault. A peer that

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -60,7 +61,8 @@ record ClusterView(ClusterModel model, String fields, String ring) {
     fields.put("name", node.line().name());
     fields.put("label", model.label(node));
     fields.put("shard", narration.shards().get(node.id()));
-    fields.put("fault", node.fault());
+    fields.put("fault", model.fault(node));
+    fields.put("refuses", Optional.ofNullable(node.current()).map(Belief::refusesClients).orElse(null));
     fields.put("belief", model.outdatedBelief(node));
     fields.put("role", node.leads() ? "primary" : "replica");
     fields.put("of", node.follows());
@@ -73,12 +75,17 @@ record ClusterView(ClusterModel model, String fields, String ring) {
     fields.put("memory", number(current, "used_memory"));
     fields.put("operations", number(current, "instantaneous_ops_per_sec"));
     fields.put("offset", offset(node).orElse(null));
-    fields.put("lag", lag(model, node));
+    fields.put("lag", lag(narration, node));
     fields.put("epoch", node.line().epoch());
     fields.put("term", number(latest, "raft_term"));
     fields.put("last", number(latest, "raft_last_index"));
     fields.put("committed", number(latest, "raft_commit_index"));
     fields.put("entries", number(latest, "raft_applied_index"));
+    Optional<MemberLog> log = latest.filter(NodeReport::agrees).map(MemberLog::of);
+    MemberLog newest = narration.newestLogs().get(node.group());
+    fields.put("terms", log.map(MemberLog::starts).orElse(null));
+    fields.put(
+        "safe", newest == null ? null : log.map(own -> own.committedAccordingTo(newest)).orElse(null));
     return fields;
   }
 
@@ -90,6 +97,9 @@ record ClusterView(ClusterModel model, String fields, String ring) {
     }
     if (node.facts().isPartitioned()) {
       flags.add("cut");
+    }
+    if (model.isOutsider(node)) {
+      flags.add("outsider");
     }
     return List.copyOf(flags);
   }
@@ -103,18 +113,22 @@ record ClusterView(ClusterModel model, String fields, String ring) {
   }
 
   /// The bytes or log entries that a replica lacks, or null if that is not known.
-  private static @Nullable Long lag(ClusterModel model, NodeState node) {
-    Optional<NodeState> source =
-        model.mode() == Mode.GROUP
-            ? model.quorums().stream()
-                .flatMap(quorum -> quorum.leader().stream())
-                .filter(leader -> leader.group() == node.group() && !node.leads())
-                .findFirst()
-            : model.find(node.follows());
-    return source
-        .flatMap(ClusterView::offset)
-        .flatMap(ahead -> offset(node).map(own -> Math.max(0, ahead - own)))
-        .orElse(null);
+  private static @Nullable Long lag(Narration narration, NodeState node) {
+    ClusterModel model = narration.model();
+    if (model.mode() != Mode.GROUP) {
+      return model
+          .find(node.follows())
+          .flatMap(ClusterView::offset)
+          .flatMap(ahead -> offset(node).map(own -> Math.max(0, ahead - own)))
+          .orElse(null);
+    }
+    // A member that is away has applied no more than it last said.
+    Belief belief = node.belief();
+    MemberLog newest = narration.newestLogs().get(node.group());
+    if (belief == null || newest == null || model.leads(node) || !model.isMember(node)) {
+      return null;
+    }
+    return Math.max(0, newest.committed() - Objects.requireNonNullElse(belief.report().offset(), -1L));
   }
 
   String json() {

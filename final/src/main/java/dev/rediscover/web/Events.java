@@ -6,8 +6,10 @@ import dev.rediscover.web.NodeState.Membership;
 import dev.rediscover.web.NodeState.Status;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,7 @@ record Events(ClusterModel before, ClusterModel now) {
     addAll(events, this::promotion);
     addAll(events, this::demotion);
     addAll(events, this::outdatedBelief);
+    addAll(events, this::discard);
     LostWrite lost = now.lostWrite();
     if (lost != null && !lost.equals(before.lostWrite())) {
       events.add(describe(lost));
@@ -56,6 +59,7 @@ record Events(ClusterModel before, ClusterModel now) {
       case STOPPED -> "has stopped";
       case STARTING -> "is starting";
       case SILENT -> "is not responding";
+      case LOADING_AT_START -> old.facts().pid() == node.facts().pid() ? null : "is starting";
       case RUNNING, LOADING -> old.status() == Status.SILENT ? "is responding again" : null;
     };
   }
@@ -97,15 +101,18 @@ record Events(ClusterModel before, ClusterModel now) {
     if (node.leads() || node.status() == Status.SILENT || !isSettled(old) || !isSettled(node)) {
       return null;
     }
+    if (!now.isMember(node)) {
+      return null;
+    }
     if (now.mode() == Mode.GROUP) {
       // A restarted member has no role until it is ready, whatever it was before.
-      boolean hasSteppedDown = old.leads() && node.status() != Status.STARTING;
+      boolean hasSteppedDown = old.leads() && !node.status().isStarting();
       return hasSteppedDown || hasStarted(old, node)
           ? "is a follower in term " + node.term()
           : null;
     }
     boolean isNew = old.leads() || !Objects.equals(old.follows(), node.follows());
-    return (isNew && node.status() != Status.STARTING) || hasStarted(old, node)
+    return (isNew && !node.status().isStarting()) || hasStarted(old, node)
         ? "is a replica" + now.find(node.follows()).map(of -> " of " + now.label(of)).orElse("")
         : null;
   }
@@ -114,8 +121,30 @@ record Events(ClusterModel before, ClusterModel now) {
     return before.outdatedBelief(old) == null && isSettled(node) ? now.outdatedBelief(node) : null;
   }
 
+  private @Nullable String discard(NodeState old, NodeState node) {
+    Belief earlier = old.belief();
+    Belief later = node.belief();
+    if (earlier == null || later == null) {
+      return null;
+    }
+    MemberLog log = earlier.log();
+    OptionalLong conflict = log.firstConflict(later.log());
+    if (conflict.isEmpty()) {
+      return null;
+    }
+    long first = conflict.getAsLong();
+    return String.format(
+        Locale.US,
+        "discarded its uncommitted entry %1$,d of term %2$d%3$s, because the leader's entry %1$,d"
+            + " is of term %4$d",
+        first,
+        log.termAt(first),
+        log.last() == first ? "" : " and " + Words.count(log.last() - first, "later one"),
+        later.log().termAt(first));
+  }
+
   private static boolean hasStarted(NodeState old, NodeState node) {
-    boolean wasAway = old.status() == Status.STARTING || old.facts().pid() != node.facts().pid();
+    boolean wasAway = old.status().isStarting() || old.facts().pid() != node.facts().pid();
     return wasAway && node.status() == Status.RUNNING && isSettled(old);
   }
 

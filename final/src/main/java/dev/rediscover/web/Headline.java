@@ -20,6 +20,9 @@ record Headline(String title, String detail, boolean isDown) {
 
   /// @param isMigrating whether slots are moving between shards
   static Headline of(ClusterModel model, boolean isMigrating) {
+    if (model.self().isPresent() && model.nodes().stream().noneMatch(model::isMember)) {
+      return down("Starting", "This node does not know the other nodes yet.");
+    }
     Headline plain =
         switch (model.mode()) {
           case STANDALONE ->
@@ -53,9 +56,6 @@ record Headline(String title, String detail, boolean isDown) {
 
   private static Headline ofGroup(ClusterModel model) {
     String faults = faultsAppended(model);
-    if (model.nodes().stream().noneMatch(model::isMember)) {
-      return down("Starting", "This node does not know the members of its group yet.");
-    }
     List<String> leaders = new ArrayList<>();
     for (Quorum quorum : model.quorums()) {
       if (!quorum.hasMajority()) {
@@ -70,7 +70,7 @@ record Headline(String title, String detail, boolean isDown) {
     String count = model.quorums().getFirst().count();
     return up(
         trouble(model)
-            .or(() -> say(model, node -> !model.isMember(node), "outside the group"))
+            .or(() -> say(model, model::isOutsider, "outside the group"))
             .or(() -> say(model, node -> hasLostItsLeader(model, node), "looking for the leader"))
             .orElse(HEALTHY),
         Words.and(leaders) + ". " + count + ", so writes can commit.");
@@ -104,6 +104,10 @@ record Headline(String title, String detail, boolean isDown) {
     List<NodeState> lost = model.lostOwners();
     if (!lost.isEmpty()) {
       String faults = model.faults(faulty(model));
+      if (lost.stream().allMatch(node -> node.status().isLoading())) {
+        String wait = Words.count(slotCount(model, lost), "slot") + " are not served meanwhile.";
+        return refusing.size() == serving.size() ? down(DOWN, faults + ". " + wait) : up(faults, wait);
+      }
       return refusing.size() == serving.size()
           ? down(DOWN, faults + ". " + failover(model, lost, true))
           : up(faults, failover(model, lost, false));
@@ -125,6 +129,7 @@ record Headline(String title, String detail, boolean isDown) {
     Optional<String> title =
         trouble(model)
             .or(() -> say(model, node -> isRejoining(model, node), "rejoining"))
+            .or(() -> say(model, model::isOutsider, "not fully added"))
             .or(() -> Optional.of("Slots are migrating").filter(_ -> isMigrating));
     return up(
         title.orElse(HEALTHY), (title.isEmpty() ? "" : "All slots are served. ") + copies(model));
@@ -132,7 +137,7 @@ record Headline(String title, String detail, boolean isDown) {
 
   private static boolean refusesRequests(NodeState node) {
     Belief belief = node.current();
-    return belief != null && !belief.isClusterUp();
+    return belief != null && belief.refusesClients();
   }
 
   private static boolean isRejoining(ClusterModel model, NodeState node) {
@@ -212,12 +217,8 @@ record Headline(String title, String detail, boolean isDown) {
     return faulty.isEmpty() ? "" : " " + model.faults(faulty) + ".";
   }
 
-  /// A node that has left its Raft group closes its log, which is not a fault.
   private static List<NodeState> faulty(ClusterModel model) {
-    Predicate<NodeState> hasLeft =
-        node ->
-            model.mode() == Mode.GROUP && node.status() == Status.LOADING && !model.isMember(node);
-    return select(model, node -> node.fault() != null && !hasLeft.test(node));
+    return select(model, node -> model.fault(node) != null);
   }
 
   private static Optional<String> say(ClusterModel model, Predicate<NodeState> test, String what) {

@@ -1,12 +1,12 @@
 package dev.rediscover.web;
 
 import static java.util.Comparator.comparing;
+import static java.util.Comparator.comparingLong;
+import static java.util.function.BinaryOperator.maxBy;
 
 import dev.rediscover.web.ClusterModel.Mode;
-import dev.rediscover.web.NodeState.Membership;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,8 +19,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param events what has happened since the previous narration
 /// @param shards each node's shard number, by ID, which gives the shard its color and its place
-/// @param members the IDs of the nodes that have joined
+/// @param members the nodes that have joined, see [Joins]
 /// @param toldSlots each shard's slot count when it was last at rest
+/// @param newestLogs each Raft group's log with the highest commit index so far, which members
+///     forget when they restart
 @NullMarked
 record Narration(
     ClusterModel model,
@@ -28,32 +30,22 @@ record Narration(
     List<String> events,
     Map<String, Integer> shards,
     Set<String> members,
-    Map<Integer, Integer> toldSlots) {
+    Map<Integer, Integer> toldSlots,
+    Map<Integer, MemberLog> newestLogs) {
 
   static Narration of(@Nullable Narration previous, ClusterModel model) {
     Map<String, Integer> shards = number(previous == null ? Map.of() : previous.shards, model);
     Map<Integer, Integer> slots = slotCounts(model, shards);
-    Set<String> members = new HashSet<>();
-    model.nodes().stream().filter(model::isMember).forEach(node -> members.add(node.id()));
+    Map<Integer, MemberLog> logs = newestLogs(previous, model);
     boolean isMigrating =
         model.nodes().stream().anyMatch(node -> !node.line().migrating().isEmpty());
     if (previous == null || previous.members.isEmpty()) {
-      return new Narration(
-          model, Headline.of(model, isMigrating), List.of(), shards, members, slots);
+      Headline first = Headline.of(model, isMigrating);
+      return new Narration(model, first, List.of(), shards, Joins.members(model), slots, logs);
     }
     List<String> events = new ArrayList<>(new Events(previous.model, model).list());
-    for (NodeState node : model.nodes()) {
-      if (previous.members.contains(node.id())) {
-        members.add(node.id());
-      } else if (members.contains(node.id())) {
-        events.add(model.label(node) + " has joined");
-      }
-    }
-    for (NodeState old : previous.model.nodes()) {
-      if (previous.members.contains(old.id()) && model.find(old.id()).isEmpty()) {
-        events.add(previous.model.label(old) + " was removed");
-      }
-    }
+    Joins joins = Joins.between(previous.model, previous.members, model);
+    events.addAll(joins.events());
     boolean isAtRest = slots.equals(slotCounts(previous.model, previous.shards));
     Map<Integer, Integer> told = previous.toldSlots;
     if (model.mode() != Mode.CLUSTER || isResizing(model) || isResizing(previous.model)) {
@@ -70,12 +62,24 @@ record Narration(
       told = slots;
     }
     Headline headline = Headline.of(model, isMigrating || (!isAtRest && !told.equals(slots)));
-    return new Narration(model, headline, events, shards, members, told);
+    return new Narration(model, headline, events, shards, joins.members(), told, logs);
+  }
+
+  private static Map<Integer, MemberLog> newestLogs(
+      @Nullable Narration previous, ClusterModel model) {
+    Map<Integer, MemberLog> logs = new HashMap<>(previous == null ? Map.of() : previous.newestLogs);
+    for (NodeState node : model.nodes()) {
+      Belief belief = node.belief();
+      if (belief != null && model.mode() == Mode.GROUP) {
+        logs.merge(node.group(), belief.log(), maxBy(comparingLong(MemberLog::committed)));
+      }
+    }
+    return logs;
   }
 
   /// The slots that move for a node that joins or leaves are part of that one event.
   private static boolean isResizing(ClusterModel model) {
-    return model.nodes().stream().anyMatch(node -> node.facts().membership() != Membership.MEMBER);
+    return model.nodes().stream().anyMatch(node -> node.facts().membership().isChanging());
   }
 
   private static Map<Integer, Integer> slotCounts(ClusterModel model, Map<String, Integer> shards) {

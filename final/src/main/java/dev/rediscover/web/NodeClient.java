@@ -7,6 +7,7 @@ import dev.rediscover.resp.RespWriter;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -19,6 +20,7 @@ public final class NodeClient implements AutoCloseable {
   private final InetSocketAddress address;
   private final Credentials credentials;
   private final int patienceMillis;
+  private String name = "";
   private Socket socket;
   private ReplyReader replies;
 
@@ -30,6 +32,15 @@ public final class NodeClient implements AutoCloseable {
     /// For nodes that don't encrypt.
     public Credentials(String user, String password) {
       this(user, password, Socket::new);
+    }
+  }
+
+  /// An error that the node has sent, so it has not run the command.
+  public static final class ErrorReply extends IOException {
+    private static final long serialVersionUID = 1;
+
+    ErrorReply(String line) {
+      super(line);
     }
   }
 
@@ -50,6 +61,12 @@ public final class NodeClient implements AutoCloseable {
     this.address = InetSocketAddress.createUnresolved(host.isEmpty() ? "127.0.0.1" : host, port);
     this.credentials = credentials;
     this.patienceMillis = patienceMillis;
+  }
+
+  /// Gives its connections a client name, from their first command on.
+  NodeClient named(String clientName) {
+    name = clientName;
+    return this;
   }
 
   /// What it says of itself.
@@ -89,7 +106,7 @@ public final class NodeClient implements AutoCloseable {
   private RespValue answer(List<String> command) throws IOException {
     RespValue answer = ask(List.of(command)).getFirst();
     if (answer instanceof RespValue.Failure(String line)) {
-      throw new IOException(line);
+      throw new ErrorReply(line);
     }
     return answer;
   }
@@ -112,7 +129,14 @@ public final class NodeClient implements AutoCloseable {
     socket.connect(new InetSocketAddress(address.getHostString(), address.getPort()), MILLIS_MAX);
     socket.setSoTimeout(patienceMillis);
     socket.setTcpNoDelay(true);
-    if (!credentials.password().isEmpty()) {
+    if (!name.isEmpty()) {
+      List<String> hello = new ArrayList<>(List.of("HELLO", "2", "SETNAME", name));
+      if (!credentials.password().isEmpty()) {
+        String user = credentials.user().isEmpty() ? "default" : credentials.user();
+        hello.addAll(List.of("AUTH", user, credentials.password()));
+      }
+      exchange(List.of(hello));
+    } else if (!credentials.password().isEmpty()) {
       List<String> auth =
           credentials.user().isEmpty()
               ? List.of("AUTH", credentials.password())

@@ -1,6 +1,7 @@
 package dev.rediscover.web;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /// What a node says of itself: INFO, CLUSTER INFO and CLUSTER NODES. The last two are empty outside a cluster.
@@ -39,6 +40,21 @@ public record NodeReport(Map<String, String> info, Map<String, String> cluster, 
   /// Whether it agrees with others on every write.
   boolean agrees() {
     return info.containsKey("raft_role");
+  }
+
+  /// A cluster node that is loading its data answers no CLUSTER command either.
+  boolean isStandalone() {
+    return nodes.isEmpty() && !agrees() && !"1".equals(info.get("cluster_enabled"));
+  }
+
+  /// The addresses in the latest configuration of a Raft member's log.
+  public List<String> raftMembers() {
+    return List.of(info.getOrDefault("raft_config_members", "").split(","));
+  }
+
+  /// Whether that configuration is committed, and no step on the way to another.
+  public boolean isRaftConfigCommitted() {
+    return "1".equals(info.get("raft_config_committed"));
   }
 
   /// How far it is in its primary's stream of writes, or in its own; or in the log that all agree on.

@@ -20,16 +20,33 @@ public record NodeState(
     STOPPED,
     /// Its process has not been ready since it was started.
     STARTING,
+    /// The same, and it says that it is loading its data.
+    LOADING_AT_START,
     RUNNING,
     /// It has been ready, and is loading its data again.
     LOADING,
-    SILENT
+    SILENT;
+
+    boolean isStarting() {
+      return this == STARTING || this == LOADING_AT_START;
+    }
+
+    boolean isLoading() {
+      return this == LOADING || this == LOADING_AT_START;
+    }
   }
 
   public enum Membership {
     JOINING,
+    /// A cluster node whose addition was interrupted. It may own slots.
+    UNFINISHED,
+    /// In Raft mode, the group's configuration decides whether it is a member.
     MEMBER,
-    LEAVING
+    LEAVING;
+
+    boolean isChanging() {
+      return this == JOINING || this == LEAVING;
+    }
   }
 
   /// What the playground knows without asking the node.
@@ -70,19 +87,23 @@ public record NodeState(
     return new NodeState(line, group, now, isSilent ? Status.SILENT : known, misses + 1, belief);
   }
 
-  public NodeState withoutMisses() {
-    return new NodeState(line, group, facts, status, 0, belief);
+  /// As it will be once a delay is over.
+  NodeState withoutDelay() {
+    return status == Status.STOPPED
+        ? this
+        : new NodeState(line, group, facts, Status.RUNNING, 0, belief);
   }
 
   NodeState answering(NodeReport answer) {
-    Status unready = status == Status.STARTING ? Status.STARTING : Status.LOADING;
+    boolean isLoading = "1".equals(answer.info().get("loading"));
+    Status atStart = isLoading ? Status.LOADING_AT_START : status;
+    Status unready = status.isStarting() ? atStart : Status.LOADING;
     Belief fresh = Belief.of(answer);
     if (fresh == null) {
       // A new Raft member is ready before it is in any configuration.
       boolean isNew = belief == null && answer.number("raft_term") != null;
       return new NodeState(line, group, facts, isNew ? Status.RUNNING : unready, 0, belief);
     }
-    boolean isLoading = "1".equals(answer.info().get("loading"));
     return new NodeState(
         fresh.self(), group, facts, isLoading ? unready : Status.RUNNING, 0, fresh);
   }
@@ -127,7 +148,7 @@ public record NodeState(
     return switch (status) {
       case STOPPED -> "stopped";
       case STARTING -> "starting";
-      case LOADING -> "loading data";
+      case LOADING, LOADING_AT_START -> "loading data";
       case SILENT -> "not responding";
       case RUNNING -> null;
     };

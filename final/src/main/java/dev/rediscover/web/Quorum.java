@@ -1,6 +1,6 @@
 package dev.rediscover.web;
 
-import static java.util.Comparator.comparingLong;
+import static java.util.Comparator.comparing;
 
 import dev.rediscover.web.NodeState.Status;
 import java.util.List;
@@ -10,26 +10,34 @@ import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /// The members of one Raft group, and whether they can commit.
+///
+/// @param isCommitted false while a change of the members may still be discarded
 @NullMarked
-public record Quorum(List<NodeState> members) {
+public record Quorum(List<NodeState> members, boolean isCommitted) {
   /// Selects the nodes that are in the configuration of the most up-to-date one.
   static Quorum of(List<NodeState> group) {
-    Optional<Belief> newest =
+    Optional<NodeReport> newest =
         group.stream()
             .map(NodeState::belief)
             .filter(Objects::nonNull)
+            .map(Belief::report)
             .max(
-                comparingLong(Belief::term)
-                    .thenComparingLong(Belief::lastIndex)
-                    .thenComparingInt(belief -> belief.view().size()));
+                comparing(MemberLog::of, MemberLog.UP_TO_DATE)
+                    .thenComparing(NodeReport::isRaftConfigCommitted));
     return new Quorum(
         group.stream()
-            .filter(node -> newest.map(belief -> belief.about(node.id()) != null).orElse(true))
-            .toList());
+            .filter(node ->
+                newest.map(report -> report.raftMembers().contains(node.line().name())).orElse(true))
+            .toList(),
+        newest.map(NodeReport::isRaftConfigCommitted).orElse(false));
+  }
+
+  public boolean has(int port) {
+    return members.stream().anyMatch(node -> node.port() == port);
   }
 
   public Quorum without(List<Integer> ports) {
-    return new Quorum(members.stream().filter(node -> !ports.contains(node.port())).toList());
+    return new Quorum(members.stream().filter(node -> !ports.contains(node.port())).toList(), false);
   }
 
   int needed() {
@@ -45,7 +53,7 @@ public record Quorum(List<NodeState> members) {
     List<NodeState> connected = connected();
     long term = connected.stream().mapToLong(NodeState::term).max().orElse(0);
     return connected.stream()
-        .filter(node -> node.status() == Status.RUNNING && node.leads() && node.term() == term)
+        .filter(node -> node.leads() && node.term() == term)
         .findFirst()
         .filter(_ -> hasMajority());
   }
@@ -54,7 +62,8 @@ public record Quorum(List<NodeState> members) {
   public String count() {
     int running = running().size();
     int connected = connected().size();
-    boolean isAnySilent = members.stream().anyMatch(node -> node.status() == Status.SILENT);
+    boolean isAnySlow =
+        members.stream().anyMatch(node -> node.status() == Status.SILENT || node.status().isLoading());
     String first =
         String.format(
             Locale.ROOT,
@@ -62,7 +71,7 @@ public record Quorum(List<NodeState> members) {
             running,
             Words.count(members.size(), "member"),
             Words.is(running),
-            isAnySilent ? "responding" : "running");
+            isAnySlow ? "ready" : "running");
     if (running >= needed() && connected < needed()) {
       return first + ", but no " + needed() + " of them can reach each other";
     }
@@ -72,9 +81,7 @@ public record Quorum(List<NodeState> members) {
   }
 
   private List<NodeState> running() {
-    return members.stream()
-        .filter(node -> node.status() == Status.RUNNING || node.status() == Status.LOADING)
-        .toList();
+    return members.stream().filter(node -> node.status() == Status.RUNNING).toList();
   }
 
   /// A partition does not harm a group of one.

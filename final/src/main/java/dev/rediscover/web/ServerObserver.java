@@ -25,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
 public final class ServerObserver {
   private final Recent<NodeReport> own;
   private final Supplier<Credentials> credentials;
-  private final Survey survey = new Survey();
+  private final Survey survey = new Survey("");
 
   /// @param report returns this server's report, or throws if its event loop does not answer
   /// @param credentials for the other nodes
@@ -42,7 +42,7 @@ public final class ServerObserver {
   public ClusterModel observe() {
     NodeReport report = own().join();
     List<NodeLine> lines = new ArrayList<>(NodeLine.all(report.nodes()));
-    Mode mode = report.agrees() ? Mode.GROUP : lines.isEmpty() ? Mode.STANDALONE : Mode.CLUSTER;
+    Mode mode = report.agrees() ? Mode.GROUP : report.isStandalone() ? Mode.STANDALONE : Mode.CLUSTER;
     if (mode == Mode.STANDALONE) {
       lines.add(NodeLine.alone(report));
     }
@@ -79,7 +79,7 @@ public final class ServerObserver {
       self = line.isMyself() ? line.id() : self;
     }
     if (self.isEmpty()) {
-      // A Raft member that has not found itself in its log yet.
+      // A cluster node that is loading its data, or a Raft member that is not in its log yet.
       NodeLine alone = NodeLine.alone(report);
       var facts = new Facts(0, false, Membership.JOINING);
       nodes.add(new NodeState(alone, 0, facts, Status.STARTING, 0, null));

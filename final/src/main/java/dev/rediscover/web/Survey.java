@@ -19,7 +19,17 @@ public final class Survey {
   /// A node to ask. Another `instance`, such as a new node or process ID, gets a new connection.
   public record Target(String instance, String host, int port, Credentials credentials) {}
 
+  /// The system property with the client name whose replies a Raft leader does not hold until a
+  /// majority confirms them. Only the playground sets it.
+  public static final String OBSERVER_PROPERTY = "rediscover.observer";
+
   private final Map<Target, NodeClient> clients = new HashMap<>();
+  private final String clientName;
+
+  /// @param clientName empty for none
+  public Survey(String clientName) {
+    this.clientName = clientName;
+  }
 
   /// Returns the reports of the nodes that answered in time.
   public Map<Target, NodeReport> ask(Set<Target> targets) {
@@ -34,7 +44,7 @@ public final class Survey {
       for (Target target : targets) {
         NodeClient client =
             clients.computeIfAbsent(
-                target, _ -> new NodeClient(target.host, target.port, target.credentials));
+                target, _ -> new NodeClient(target.host, target.port, target.credentials).named(clientName));
         threads.execute(() -> {
           try {
             reports.put(target, client.report());

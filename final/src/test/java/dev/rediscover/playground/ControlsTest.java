@@ -34,7 +34,16 @@ final class ControlsTest {
             }
           },
           () -> operator.await("nothing", () -> false),
-          outcomes::add);
+          () -> outcomes.add(true),
+          () -> {
+            outcomes.add(false);
+            return Change.Outcome.undone("The addition");
+          });
+    }
+
+    @Override
+    Change join(ClusterModel model, NodeProcess node) {
+      throw new UnsupportedOperationException();
     }
 
     @Override
@@ -77,7 +86,7 @@ final class ControlsTest {
         .hasMessage("Cannot add a node. Another change is still in progress.");
 
     playground.isDown = true;
-    assertThatThrownBy(first::join).hasRootCauseMessage("7000 is stopped.");
+    assertThatThrownBy(first::join).hasRootCauseMessage("The addition was undone. 7000 is stopped.");
     assertThat(playground.outcomes).containsExactly(false);
     assertThatThrownBy(() -> controls.remove("gone").join())
         .hasMessage("Cannot remove the node. There is no such node.");

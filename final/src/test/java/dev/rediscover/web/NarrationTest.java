@@ -56,11 +56,6 @@ final class NarrationTest {
     var group = new SimulatedPlayground(Mode.GROUP, 1);
     group.node(7000).isCut = true;
     assertThat(run(group, 0).detail()).endsWith("7000 still believes that it leads term 1.");
-    ClusterModel model = group.narrate().model();
-    assertThat(model.nodes())
-        .filteredOn(model::holdsReplies)
-        .map(NodeState::port)
-        .containsOnly(7000);
     assertThat(run(group, 10).detail()).startsWith("7001 leads term 2.").doesNotContain("believes");
     assertThat(events)
         .containsExactly(
@@ -142,6 +137,28 @@ final class NarrationTest {
     var views = List.of(splitAt(100), splitAt(100), splitAt(100));
     assertThat(narrate(new LostWrite(5, 7002, 7001), views).headline().detail()).contains(lost);
     assertThat(events).containsExactly(lost);
+  }
+
+  @Test
+  void loadingNode_staysInItsShard() {
+    var facts = new Facts(1, false, Membership.MEMBER);
+    var ready = NodeReport.of("", "", "a 127.0.0.1:7000@0 myself,master - 0 0 1 connected 0-16383");
+    var loading = NodeReport.of("loading:1\r\ncluster_enabled:1\r\nrun_id:b\r\ntcp_port:7000", "", "");
+    NodeState node = NodeState.unknown("127.0.0.1", 7000, 0).next(facts, ready);
+    for (long pid : List.of(1L, 2L)) {
+      node = node.next(new Facts(pid, false, Membership.MEMBER), loading);
+      var model = new ClusterModel(Mode.CLUSTER, null, List.of(node), null);
+      assertThat(model.ownerId(0)).isEqualTo("a");
+      assertThat(Headline.of(model, false).detail())
+          .isEqualTo("7000 is loading data. 16,384 slots are not served meanwhile.");
+    }
+  }
+
+  @Test
+  void ownPageOfALoadingClusterNode_isNotThatOfAStandaloneNode() {
+    var loading = NodeReport.of("loading:1\r\ncluster_enabled:1\r\nrun_id:b\r\ntcp_port:7000", "", "");
+    var observer = new ServerObserver(() -> loading, () -> new NodeClient.Credentials("", ""));
+    assertThat(Headline.of(observer.observe(), false).title()).isEqualTo("Starting");
   }
 
   @Test

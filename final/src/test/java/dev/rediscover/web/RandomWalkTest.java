@@ -26,15 +26,16 @@ final class RandomWalkTest {
   private static final Pattern FAULT =
       Pattern.compile(
           "((?:\\d{4}(?:, and |, | and )?)+|(\\d) nodes)"
-              + " (?:is|are) (stopped|starting|partitioned)");
+              + " (?:is|are) (stopped|starting|loading data|partitioned)");
   private static final Pattern COUNT =
-      Pattern.compile("(\\d) of (\\d) members? (?:is|are) running");
+      Pattern.compile("(\\d) of (\\d) members? (?:is|are) (?:running|ready)");
   private static final Pattern LEADER = Pattern.compile("(\\d{4}) leads term");
 
   private static final Map<String, Predicate<Node>> FAULTS =
       Map.of(
           "stopped", node -> node.pid == 0,
-          "starting", node -> node.pid != 0 && !node.isReady() && !node.isCut,
+          "starting", node -> node.pid != 0 && !node.isReady() && !node.isCut && !node.isLoading,
+          "loading data", node -> node.isLoading && !node.isCut,
           "partitioned", node -> node.isCut);
 
   private final Set<String> promotionsTold = new HashSet<>();

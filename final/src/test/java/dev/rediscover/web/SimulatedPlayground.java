@@ -1,5 +1,7 @@
 package dev.rediscover.web;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.rediscover.web.ClusterModel.Mode;
 import dev.rediscover.web.NodeState.Facts;
 import dev.rediscover.web.NodeState.Membership;
@@ -28,6 +30,10 @@ final class SimulatedPlayground {
     final int shard;
     long pid;
     boolean isCut;
+
+    /// Whether its process has answered, but is not ready.
+    boolean isLoading;
+
     Membership membership = Membership.MEMBER;
 
     /// Ticks until it is ready. It answers in the last of them, but is still loading.
@@ -199,6 +205,7 @@ final class SimulatedPlayground {
       // A ready node misses single answers, as on a busy machine.
       boolean misses = node.boot > 1 || (!node.hasMissed && random.nextInt(10) == 0);
       node.hasMissed = misses || !node.isReady();
+      node.isLoading = node.pid != 0 && !node.isReady() && !misses;
       NodeState old = states.getOrDefault(node, NodeState.unknown("127.0.0.1", node.port, 0));
       var facts = new Facts(node.pid, node.isCut, node.membership);
       states.put(node, old.next(facts, node.pid == 0 || misses ? null : report(node)));
@@ -211,15 +218,19 @@ final class SimulatedPlayground {
     Reign reign = node.reigns.get(node.shard);
     if (mode == Mode.GROUP && node.boot > 0) {
       return NodeReport.of(info + "raft_role:none", "cluster_state:fail", "");
+    } else if (node.boot > 0) {
+      return NodeReport.of(info + "cluster_enabled:1", "", "");
     } else if (mode == Mode.GROUP) {
       info +=
           String.format(
               Locale.ROOT,
-              "raft_role:%s\r\nraft_term:%d\r\nraft_leader:%s\r\nraft_last_index:%d",
+              "raft_role:%s\r\nraft_term:%d\r\nraft_leader:%s\r\nraft_last_index:%d\r\n"
+                  + "raft_config_committed:1\r\nraft_config_members:%s",
               node.leads() ? "leader" : "follower",
               reign.epoch,
               node.knowsLeader ? "127.0.0.1:" + reign.port : "",
-              lastIndex);
+              lastIndex,
+              members().stream().map(each -> "127.0.0.1:" + each.port).collect(joining(",")));
     }
     boolean isDown = node.reigns.stream().anyMatch(each -> node.suspects.contains(each.port));
     StringBuilder lines = new StringBuilder();

@@ -27,6 +27,7 @@ import dev.rediscover.server.raft.storage.StandaloneData;
 import dev.rediscover.server.replication.Replication;
 import dev.rediscover.server.tls.Encryption;
 import io.netty.channel.EventLoop;
+import dev.rediscover.web.Survey;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -105,6 +106,8 @@ public final class RaftSubsystem implements Subsystem, FaultInjection.PeerFilter
         _ -> context.engine().housekeeping().evictsAsReplica(false));
     encryption.requireOfServers(RaftSettings::checkTls);
     core.faults().filterWith(this);
+    // The playground's page must see the log of a leader that cannot reach a majority.
+    io.commits().exempt(System.getProperty(Survey.OBSERVER_PROPERTY));
     io.commits().beforeGivingUp(subscribers.tracking()::endTurn);
     subscribers.monitors().holdWith(io.commits()::sendAfter);
     var proxy = new LeaderProxy(context, subscribers, encryption, member::leader);
