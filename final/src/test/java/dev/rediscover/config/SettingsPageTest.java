@@ -21,9 +21,18 @@ final class SettingsPageTest {
           """
           # Settings reference
 
-          [Configuration](configuration.md) explains how to change these settings. CONFIG SET of \
-          a *protected* one needs `enable-protected-configs`. Other pages cover \
-          [`user`, `rename-command`](security.md) and [`loadmodule`](plugins.md).
+          [Configuration](configuration.md) explains how to change these settings, and \
+          [Memory](memory.md#sizing-the-jvm) how `maxmemory` relates to the JVM's heap. Other \
+          pages cover [`user`, `rename-command`](security.md), [`loadmodule`](plugins.md) and \
+          [`strict-compatibility`](compatibility.md#breaking-changes-of-redis-72-and-74). A \
+          setting that the server does not know stops the start.
+
+          A value in `bytes` may have a unit: `kb`, `mb` and `gb` are powers of 1,024, and `k`, \
+          `m` and `g` are powers of 1,000, so `64mb` is 67108864. A value that ends in `...` may \
+          have several words.
+
+          The column CONFIG SET says whether a setting can change at run time. A *protected* one \
+          can only if `enable-protected-configs` allows it.
 
           <!-- Generated from the code. To update it, run: %s -->
           """,
