@@ -1,5 +1,6 @@
 package dev.rediscover.server.commands;
 
+import dev.rediscover.command.CommandTable;
 import dev.rediscover.resp.RespValue;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,27 +17,40 @@ final class CommandReference {
   static final String REGENERATE = "mvn test -pl final -Dtest=CommandReferenceTest -Dregenerate";
 
   private static final String INTRODUCTION =
-      String.format(
-          Locale.ROOT,
-          """
-          # Command reference
+      """
+      # Command reference
 
-          Unless [Compatibility](compatibility.md) says otherwise, commands behave as in \
-          [Redis 7.4](https://redis.io/commands/). These are additions:
+      This page lists every command with its syntax and the class that handles it. For example, \
+      to replace a lock's value only if it is still `a`, and then to release it:
 
-          - HGETDEL, HGETEX, HSETEX, MSETEX, DELEX, DIGEST, XACKDEL, XDELEX and the IF conditions \
-          of SET come from Redis 8, and DELIFEQ from Valkey 9.
-          - CLUSTER MIGRATESLOTS, GETSLOTMIGRATIONS, CANCELSLOTMIGRATIONS, SYNCSLOTS and REBALANCE \
-          implement [atomic slot migration](cluster.md#atomic-slot-migration).
-          - The [RAFT commands](#raft-mode) exist only in Raft mode.
+      ```text
+      SET lock b IFEQ a PX 30000
+      DELEX lock IFEQ b
+      ```
 
-          The syntax has Redis' notation, in which square brackets are optional and angle \
-          brackets required. As in Redis, DEBUG, COMMAND GETKEYS and some internal commands \
-          have none.
+      In the syntax, square brackets enclose an optional part, angle brackets a required choice, \
+      and `...` repeats what precedes it. As in Redis, DEBUG and some internal commands declare \
+      no syntax. `COMMAND INFO name` returns a command's flags and [ACL categories](security.md).
 
-          `%s` generates this page.
-          """,
-          REGENERATE);
+      Unless [Compatibility](compatibility.md) says otherwise, replies and options are those of \
+      [Redis 7.4](https://redis.io/commands/). These commands are additions:
+
+      | Commands | Replies and options |
+      |---|---|
+      | HGETDEL, HGETEX, HSETEX, MSETEX, DELEX, DIGEST, XACKDEL, XDELEX and the IF conditions of \
+      SET | as in [Redis 8](https://redis.io/commands/) |
+      | DELIFEQ | as in Valkey 9 |
+      | CLUSTER MIGRATESLOTS, GETSLOTMIGRATIONS, CANCELSLOTMIGRATIONS, SYNCSLOTS and REBALANCE \
+      | see [atomic slot migration](cluster.md#atomic-slot-migration) |
+      | The [RAFT commands](#raft-mode), which exist only in Raft mode \
+      | see [Raft operations](raft-operations.md) |
+
+      [Settings](settings.md) lists what CONFIG accepts, and MODULE manages [plugins](plugins.md).
+
+      The server wraps some of week 2's handlers, for example to add the IF conditions to SET. \
+      [CoreCommands](../final/src/main/java/dev/rediscover/server/keyspace/CoreCommands.java) \
+      extends their definitions.
+      """;
 
   /// Section titles by COMMAND DOCS group, in the order of the page.
   private static final List<Map.Entry<String, String>> SECTIONS =
@@ -60,10 +74,13 @@ final class CommandReference {
 
   private CommandReference() {}
 
-  /// The page, from the COMMAND DOCS replies of a standalone server and of a Raft member.
-  static String render(RespValue standaloneDocs, RespValue raftDocs) {
-    SortedMap<String, Map<String, RespValue>> standalone = commands(standaloneDocs);
-    SortedMap<String, Map<String, RespValue>> raftOnly = commands(raftDocs);
+  /// A server's COMMAND DOCS reply and its command table.
+  record Commands(RespValue docs, CommandTable table) {}
+
+  /// The page, from the commands of a standalone server and of a Raft member.
+  static String render(Commands server, Commands member) {
+    SortedMap<String, Map<String, RespValue>> standalone = commands(server.docs());
+    SortedMap<String, Map<String, RespValue>> raftOnly = commands(member.docs());
     raftOnly
         .keySet()
         .removeIf(name -> standalone.containsKey(name) && !name.startsWith("cluster|"));
@@ -74,14 +91,15 @@ final class CommandReference {
     StringBuilder page = new StringBuilder(INTRODUCTION);
     for (Map.Entry<String, String> section : SECTIONS) {
       page.append("\n## ").append(section.getValue()).append("\n\n");
-      page.append(table(groups.remove(section.getKey())));
+      page.append(table(groups.remove(section.getKey()), server.table()));
     }
     if (!groups.isEmpty()) {
       throw new IllegalArgumentException("no section for the groups " + groups.keySet());
     }
     page.append("\n## Raft mode\n\n");
-    page.append("Raft mode adds RAFT, and supports only the CLUSTER subcommands listed here.\n\n");
-    return page.append(table(raftOnly)).toString();
+    page.append("[Raft mode](raft.md) adds RAFT, and supports only the CLUSTER subcommands");
+    page.append(" listed here.\n\n").append(table(raftOnly, member.table()));
+    return page + "\nThis page is generated by `" + REGENERATE + "`.\n";
   }
 
   /// Commands and subcommands by name, without containers that cannot be called on their own.
@@ -100,8 +118,9 @@ final class CommandReference {
     return commands;
   }
 
-  private static String table(SortedMap<String, Map<String, RespValue>> commands) {
-    StringBuilder table = new StringBuilder("| Syntax | Description |\n|---|---|\n");
+  private static String table(
+      SortedMap<String, Map<String, RespValue>> commands, CommandTable handlers) {
+    StringBuilder table = new StringBuilder("| Syntax | Description | Handler |\n|---|---|---|\n");
     commands.forEach((name, docs) -> {
       String command = name.replace('|', ' ').toUpperCase(Locale.ROOT);
       String syntax = (command + " " + arguments(docs, " ")).strip();
@@ -109,8 +128,11 @@ final class CommandReference {
       if (docs.containsKey("replaced_by")) {
         description += " Deprecated: use " + text(docs, "replaced_by") + ".";
       }
+      String source = HandlerSources.of(handlers, name);
+      String link = "[" + source.replaceAll(".*/|\\.java", "") + "](../" + source + ")";
       table.append(
-          String.format(Locale.ROOT, "| `%s` | %s |\n", syntax.replace("|", "\\|"), description));
+          String.format(
+              Locale.ROOT, "| `%s` | %s | %s |\n", syntax.replace("|", "\\|"), description, link));
     });
     return table.toString();
   }

@@ -39,6 +39,9 @@ final class HandoutPages {
               + "|they want the solution|\\]\\([^)]*solutions/"
               + "|solution modules|`solution-\\.\\.\\.`|reference solution under `solutions`");
 
+  /// This page's rows stay, and lose only their links to the handlers' sources.
+  private static final String COMMANDS = "docs/commands.md";
+
   /// Matches in a sentence that announces week 7's checkpoint on the server.
   private static final Pattern NEEDS_SERVER = Pattern.compile("three real processes");
 
@@ -75,7 +78,10 @@ final class HandoutPages {
     var editor = new HandoutPages(paths);
     var edited = new TreeMap<String, String>();
     pages.forEach((path, text) -> {
-      String page = withoutSolutions(path.startsWith("vibing-history/") ? upTo(week, text) : text);
+      String page = path.startsWith("vibing-history/") ? upTo(week, text) : text;
+      if (!path.equals(COMMANDS)) {
+        page = withoutSolutions(page);
+      }
       if (!paths.contains(HandoutLayout.SERVER_POM)) {
         page = withoutServer(page);
       }

@@ -80,6 +80,13 @@ class HandoutPagesTest {
   }
 
   @Test
+  void commandReference_keepsItsRowsWithoutTheLinksToSources() {
+    assertThat(handedOut("docs/commands.md", 1))
+        .containsPattern("(?m)^\\| `SET .* \\| StringCommands \\|$")
+        .doesNotContain(".java");
+  }
+
+  @Test
   void designMode_hasOnlyTheQuestionsOfReleasedWeeks() {
     String path = "vibing-history/design-mode.md";
     assertThat(handedOut(path, 3))
