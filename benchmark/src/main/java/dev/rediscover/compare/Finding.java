@@ -71,11 +71,8 @@ record Finding(Quantity quantity, double[] ours, double[] redis) {
     return values.length == 0 ? NOT_THERE : Spread.of(values).text(quantity.decimals());
   }
 
-  /// Of the two figures of each round: what disturbs the machine for longer than a round disturbs both.
   Spread ratio() {
-    double[] ratios = new double[Math.min(ours.length, redis.length)];
-    Arrays.setAll(ratios, i -> ours[i] / redis[i]);
-    return Spread.of(ratios);
+    return Spread.ratio(ours, redis);
   }
 
   Map<String, Object> figures() {

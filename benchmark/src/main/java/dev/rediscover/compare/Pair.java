@@ -2,8 +2,8 @@ package dev.rediscover.compare;
 
 import java.util.Map;
 
-/// Two runs of the same load, one right after the other: the ratio of the two is what is compared,
-/// since what disturbs the machine for longer than a run disturbs both.
+/// Two runs of the same load, one right after the other, so that what disturbs the machine for
+/// longer than a run disturbs both.
 record Pair(Measurement ours, Measurement redis) {
 
   double throughputRatio() {

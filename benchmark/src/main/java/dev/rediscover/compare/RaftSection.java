@@ -214,8 +214,16 @@ final class RaftSection implements Section {
     List<Double> ours = measured(rounds, round -> reading.of(raft, round));
     List<Double> theirs = measured(rounds, round -> reading.of(etcd, round));
     List<Double> waited = measured(rounds, round -> reading.of(wait, round));
-    Spread ratio =
-        spread(measured(rounds, round -> reading.of(raft, round) / reading.of(etcd, round)));
+    int[] paired =
+        IntStream.range(0, rounds)
+            .filter(round -> Double.isFinite(reading.of(raft, round) / reading.of(etcd, round)))
+            .toArray();
+    var finding =
+        new Finding(
+            new Quantity(name, decimals, goal),
+            IntStream.of(paired).mapToDouble(round -> reading.of(raft, round)).toArray(),
+            IntStream.of(paired).mapToDouble(round -> reading.of(etcd, round)).toArray());
+    Spread ratio = finding.ratio();
     table.row(
         name,
         spread(ours).text(decimals),
@@ -224,15 +232,7 @@ final class RaftSection implements Section {
         goal.judge(spread(ours).median(), ratio.median()),
         spread(waited).text(decimals));
     figures.add(Map.of("name", name, "raft", ours, "etcd", theirs, "wait", waited));
-    int[] paired =
-        IntStream.range(0, rounds)
-            .filter(round -> Double.isFinite(reading.of(raft, round) / reading.of(etcd, round)))
-            .toArray();
-    findings.add(
-        new Finding(
-            new Quantity(name, decimals, goal),
-            IntStream.of(paired).mapToDouble(round -> reading.of(raft, round)).toArray(),
-            IntStream.of(paired).mapToDouble(round -> reading.of(etcd, round)).toArray()));
+    findings.add(finding);
     findings.add(
         new Finding(
             new Quantity(wait.name + ", " + name, decimals),

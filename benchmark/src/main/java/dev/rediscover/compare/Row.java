@@ -18,17 +18,8 @@ record Row(
     /// The quotient of the two medians, with the range of the pairs' ratios. Both use values that
     /// are rounded as in the table, so that dividing its columns gives the same result.
     Spread ratio() {
-      double[] ours = finding.ours();
-      double[] peer = finding.redis();
-      double[] pairs = new double[ours.length];
-      Arrays.setAll(pairs, i -> quotient(ours[i], peer[i]));
-      Spread range = Spread.of(pairs);
-      double ofMedians = quotient(Spread.of(ours).median(), Spread.of(peer).median());
-      return new Spread(ofMedians, range.min(), range.max());
-    }
-
-    private static double quotient(double ours, double peer) {
-      return Figure.published(ours).doubleValue() / Figure.published(peer).doubleValue();
+      return Spread.ratio(
+          finding.ours(), finding.redis(), value -> Figure.published(value).doubleValue());
     }
   }
 

@@ -42,11 +42,11 @@ record SpeedResult(BenchmarkTest test, int depth, long requests, List<Pair> pair
   }
 
   private Spread throughput() {
-    return Spread.of(pairs, Pair::throughputRatio);
+    return finding("requests/s", 0, Measurement::perSecond).ratio();
   }
 
   private Spread cpu() {
-    return Spread.of(pairs, Pair::cpuRatio);
+    return finding("CPU ns", 0, Measurement::cpuNanos).ratio();
   }
 
   /// `ours / Redis`, each the median of its own runs.

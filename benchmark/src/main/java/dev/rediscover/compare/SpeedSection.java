@@ -122,7 +122,7 @@ final class SpeedSection implements Section {
                 Benchmark.KEYS)
             + String.format(
                 Locale.ROOT,
-                "Each ratio is the median of %d pairs, with the range in parentheses; ",
+                "Each ratio divides the medians of %d pairs, with the pairs' range in parentheses; ",
                 lab.options().pairs())
             + "the last four columns are medians, ours / Redis.");
     notes.add(

@@ -2,6 +2,7 @@ package dev.rediscover.compare;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.DoubleUnaryOperator;
 import java.util.function.ToDoubleFunction;
 
 /// The median of several measurements and how far they lie apart.
@@ -22,6 +23,20 @@ record Spread(double median, double min, double max) {
 
   static <T> Spread of(List<T> items, ToDoubleFunction<T> value) {
     return of(items.stream().mapToDouble(value).toArray());
+  }
+
+  /// The ratio of every table: our median divided by the peer's, with the range of the pairs' ratios.
+  static Spread ratio(double[] ours, double[] peer) {
+    return ratio(ours, peer, DoubleUnaryOperator.identity());
+  }
+
+  /// @param rounding is applied to both values of each division
+  static Spread ratio(double[] ours, double[] peer, DoubleUnaryOperator rounding) {
+    double[] pairs = new double[Math.min(ours.length, peer.length)];
+    Arrays.setAll(pairs, i -> rounding.applyAsDouble(ours[i]) / rounding.applyAsDouble(peer[i]));
+    Spread range = of(pairs);
+    double ourMedian = rounding.applyAsDouble(of(ours).median);
+    return new Spread(ourMedian / rounding.applyAsDouble(of(peer).median), range.min, range.max);
   }
 
   /// `1.03 (0.98-1.10)`, or `-` for what could not be measured.

@@ -23,7 +23,7 @@ record TrialSection(String title, List<Trial.Kind> kinds, List<String> notes) im
     allNotes.add(
         String.format(
             Locale.ROOT,
-            "Medians of %d alternating rounds, with the range in parentheses; ratios are taken per round.",
+            "Medians of %d alternating rounds, with the range in parentheses; a ratio divides the medians.",
             lab.options().pairs()));
     allNotes.addAll(notes);
     for (Trial.Kind kind : kinds.stream().filter(k -> isWanted(lab, k)).toList()) {

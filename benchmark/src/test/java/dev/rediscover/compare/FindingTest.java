@@ -9,12 +9,12 @@ class FindingTest {
   private static final Quantity LOADING = new Quantity("loading, ms", 0, Goal.ratioAtMost(0.7));
 
   @Test
-  void table_judgesTheMedianOfTheRoundsRatios() {
+  void table_judgesTheRatioOfItsMedians() {
     var finding = new Finding(LOADING, new double[] {10, 60, 20}, new double[] {20, 60, 80});
 
     assertThat(rowOf(finding))
         .isEqualTo(
-            "| loading, ms | 20 (10-60) | 60 (20-80) | 0.50 (0.25-1.00) | ratio ≤ 0.7: met |");
+            "| loading, ms | 20 (10-60) | 60 (20-80) | 0.33 (0.25-1.00) | ratio ≤ 0.7: met |");
   }
 
   @Test

@@ -10,12 +10,12 @@ class SpeedResultTest {
   private static final BenchmarkTest GET = BenchmarkTest.named("GET");
 
   @Test
-  void ratio_isTheMedianOfTheRatios_notTheRatioOfTheMedians() {
+  void ratio_isTheRatioOfTheMedians_notTheMedianOfTheRatios() {
     // Ratios 4, 1/2 and 1; the medians of the two servers are 300 and 200.
     var result =
         new SpeedResult(GET, 16, 1000, List.of(pair(400, 100), pair(100, 200), pair(300, 300)));
 
-    assertThat(row(result).get(3)).isEqualTo("1.00 (0.50-4.00)");
+    assertThat(row(result).get(3)).isEqualTo("1.50 (0.50-4.00)");
   }
 
   @Test
