@@ -51,7 +51,7 @@ final class PythonPackageTest {
     String commands =
         Checkout.codeBlock(PAGE, "pip wheel").strip()
             + " --no-build-isolation\n"
-            + Checkout.codeBlock(PAGE, "pip install");
+            + Checkout.codeBlock(PAGE, "pip install python/target");
     ReleaseBuild build = ReleaseBuild.get();
     // Adds only python/target to the shared build.
     build
