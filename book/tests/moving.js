@@ -54,6 +54,13 @@ async function assertLandsOn(page, anchor) {
   assert.ok(Math.abs(top - HEADING_TOP) < 2, `${page.url()}: the heading is at ${top}`);
 }
 
+/**
+ * The scroll position, and the titles of the open folds.
+ * @param {Page} page
+ */
+const placeOf = page => page.evaluate(() => [Math.round(scrollY),
+  ...[...document.querySelectorAll('details[open] > summary')].map(({textContent}) => textContent)]);
+
 test('every image states its size', () => {
   const images = pages.flatMap(({file}) =>
     readFileSync(join(ROOT, 'book/target/site', file.replace(/md$/, 'html')), 'utf8')
@@ -100,12 +107,10 @@ for (const viewport of [DESK, PHONE]) {
     await settled(page);
     await page.locator('summary', {hasText: /^Hint 1/}).click();
     await page.locator('.reference summary').click();
-    const place = () => page.evaluate(() =>
-      [Math.round(scrollY), document.querySelectorAll('details[open]').length]);
     for (const [name, selector] of [['source', '.reference a'], ['next', '.pager-link.next']]) {
       const away = page.locator(selector).last();
       await away.evaluate(element => element.scrollIntoView({block: 'center'}));
-      const left = await place();
+      const left = await placeOf(page);
       await screenshot(page, `before-${name}`);
       await away.click();
       await page.locator('h1', {hasText: /^(?!6\.4 )/}).waitFor();
@@ -113,11 +118,76 @@ for (const viewport of [DESK, PHONE]) {
       await page.goBack();
       await page.locator('h1', {hasText: /^6\.4 /}).waitFor();
       await settled(page);
-      assert.deepEqual(await place(), left, name);
+      assert.deepEqual(await placeOf(page), left, name);
       await screenshot(page, `back-from-${name}`);
     }
   }));
+
+  test(`Back and Forward keep each place within a page, ${at}`, () => open(link(lesson('8.3')), async page => {
+    const hint = page.locator('summary', {hasText: /^Hint 1/});
+    const below = page.locator('main p a[href="#see-it-run"]');
+    const move = async (/** @type {number} */ steps) => {
+      await page.evaluate(by => new Promise(resolve => {
+        addEventListener('popstate', resolve, {once: true});
+        history.go(by);
+      }), steps);
+      await page.waitForLoadState('networkidle');
+      await settled(page);
+    };
+    // An earlier visit of the same address left the hint open.
+    await settled(page);
+    await hint.click();
+    await page.locator('.pager-link.next').click();
+    await page.locator('h1', {hasText: /^8\.4 /}).waitFor();
+    await move(-1);
+    await page.locator('details[open]').waitFor();
+    await hint.click();
+
+    await below.evaluate(element => element.scrollIntoView({block: 'center'}));
+    const first = await placeOf(page);
+    await below.click();
+    await assertLandsOn(page, 'see-it-run');
+    await page.locator('summary', {hasText: /^Why the reference/}).click();
+    const second = await placeOf(page);
+    await move(-1);
+    assert.deepEqual(await placeOf(page), first, 'Back');
+    await move(1);
+    assert.deepEqual(await placeOf(page), second, 'Forward');
+
+    await hint.click();
+    const third = await placeOf(page);
+    await page.keyboard.press('Control+k');
+    await page.locator('.VPLocalSearchBox').waitFor();
+    await move(-1);
+    await page.locator('.VPLocalSearchBox').waitFor({state: 'detached'});
+    assert.deepEqual(await placeOf(page), third, 'Back closes the search');
+  }));
 }
+
+test('Tab continues in the section to which a link or search result leads', () => visit('/', {}, async page => {
+  const assertTabsInto = async (/** @type {string} */ anchor) => {
+    await assertLandsOn(page, anchor);
+    await page.keyboard.press('Tab');
+    // The first stop of a section is the link beside its heading.
+    assert.equal(await page.evaluate(() => document.activeElement.closest('h2, h3')?.id), anchor);
+  };
+  const result = page.locator('.result.selected');
+  await started(page);
+  await follow(page, {link: `${link(lesson('8.3'))}#worked-example`, title: lesson('8.3').title});
+  await assertTabsInto('worked-example');
+  await page.locator('main p a[href="#see-it-run"]').press('Enter');
+  await assertTabsInto('see-it-run');
+  // The first result is on this page, and the second on another.
+  for (const [query, anchor, choose] of [
+    ['sessions in the snapshot step 3', 'step-3-sessions-in-the-snapshot', () => result.click()],
+    ['holding the replies', 'step-1-holding-the-replies', () => page.keyboard.press('Enter')]]) {
+    await page.getByRole('button', {name: 'Search'}).click();
+    await page.locator('.VPLocalSearchBox input').fill(query);
+    await result.and(page.locator(`[href$="#${anchor}"]`)).waitFor();
+    await choose();
+    await assertTabsInto(anchor);
+  }
+}));
 
 test('Tab enters no closed menu', () => visit('/overview.html', {viewport: PHONE}, async page => {
   await started(page);

@@ -38,8 +38,7 @@ export default {
     if (!import.meta.env.SSR) {
       printOnWhite();
       addEventListener('click', toggleAnswers);
-      const {leave, arrive} = keepPlace();
-      router.onBeforeRouteChange = leave;
+      const arrive = keepPlace();
       router.onAfterRouteChange = () => {
         redirectToExercise(siteData.value.themeConfig.sidebar);
         return arrive();

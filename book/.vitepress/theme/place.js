@@ -1,6 +1,7 @@
-// Scrolls to the heading that a link names, or back to the place that the reader left. VitePress
-// scrolls only once, before diagrams and demonstrations have their heights, and it starts at the
-// top after Back from a source file, which is a separate document.
+// Takes the reader to the heading that a link names, or back to the place that they left. VitePress
+// scrolls only once, before diagrams and demonstrations have their heights, and leaves the keyboard
+// focus at the top. It remembers no folds, and no position for a link within a page, for the search,
+// or for a source file, which is a separate document.
 
 import {getScrollOffset} from 'vitepress';
 import {nextTick} from 'vue';
@@ -11,42 +12,33 @@ import {nextTick} from 'vue';
 const READER_EVENTS = ['wheel', 'pointerdown', 'click', 'keydown', 'blur'];
 
 const folds = () => [...document.querySelectorAll('.vp-doc details')];
-const storageKey = () => `place ${location.pathname}${location.hash}`;
+const linkedHeading = () => [...document.querySelectorAll('.vp-doc [id]')]
+  .find(({id}) => `#${encodeURI(id)}` === location.hash);
+const focusHeading = () => linkedHeading()?.focus({preventScroll: true});
 
-/** @returns {?Storage} null in a browser that blocks site data, where access throws */
+/** @returns {Record<string, string>} a plain object in a browser that blocks site data, where access throws */
 function storage() {
   try {
     return sessionStorage;
   } catch {
-    return null;
+    return {};
   }
-}
-
-function savePlace() {
-  /** @type {Place} */
-  const place = {top: scrollY, openFolds: folds().map(fold => fold.open)};
-  storage()?.setItem(storageKey(), JSON.stringify(place));
 }
 
 /**
- * The place to return to, or null if the reader has followed a link.
- * @param {boolean} isNewDocument
- * @returns {?Place}
+ * The key under which the current history entry's place is stored. The address cannot be the key,
+ * because several entries may share it.
+ * @returns {string}
  */
-function savedPlace(isNewDocument) {
-  const saved = JSON.parse(storage()?.getItem(storageKey()) ?? 'null');
-  if (isNewDocument) {
-    const [navigation] = performance.getEntriesByType('navigation');
-    return ['back_forward', 'reload'].includes(navigation?.type) ? saved : null;
+function entryKey() {
+  if (!history.state?.place) {
+    history.replaceState({place: `place ${Math.random()}`}, '');
   }
-  // The router stores a position in each history entry that it leaves.
-  const top = history.state?.scrollPosition;
-  return top === undefined ? null : {openFolds: [], ...saved, top};
+  return history.state.place;
 }
 
 function scrollToHeading() {
-  const heading = [...document.querySelectorAll('.vp-doc [id]')]
-    .find(({id}) => `#${encodeURI(id)}` === location.hash);
+  const heading = linkedHeading();
   if (heading) {
     const padding = Number.parseFloat(getComputedStyle(heading).paddingTop);
     scrollBy(0, heading.getBoundingClientRect().top + padding - getScrollOffset());
@@ -54,34 +46,64 @@ function scrollToHeading() {
 }
 
 /**
- * Holds the position after each navigation while the page's height changes, until the reader acts.
- * @returns {{leave: () => void, arrive: () => Promise<void>}} to call around each route change
+ * Saves the place whenever the reader leaves a history entry. After each navigation, it holds the
+ * position while the page's height changes, until the reader acts.
+ * @returns {() => Promise<void>} to call after each route change
  */
 export function keepPlace() {
-  let isNewDocument = true;
+  const places = storage();
+  /** @type {?string} the key of the entry whose page is displayed, or null while another loads */
+  let displayed = null;
   /** @type {?Place} */
   let place = null;
   const observer = new ResizeObserver(() => (place ? scrollTo(0, place.top) : scrollToHeading()));
+
+  function leave() {
+    observer.disconnect();
+    if (displayed) {
+      places[displayed] = JSON.stringify({top: scrollY, openFolds: folds().map(fold => fold.open)});
+    }
+  }
+
+  history.scrollRestoration = 'manual';
+  // The router and the search add entries, which no event announces.
+  const pushState = history.pushState.bind(history);
+  history.pushState = (...entry) => {
+    const {pathname} = location;
+    leave();
+    // The router has just overwritten the state of the entry that it leaves.
+    history.replaceState({place: displayed}, '');
+    pushState(...entry);
+    displayed = displayed && location.pathname === pathname ? entryKey() : null;
+  };
+  addEventListener('popstate', ({state}) => {
+    leave();
+    // Without a state, the reader has typed another anchor, and the router does nothing.
+    displayed = state ? null : entryKey();
+  });
+  addEventListener('pagehide', leave);
   for (const type of READER_EVENTS) {
     addEventListener(type, () => observer.disconnect(), {passive: true});
   }
-  addEventListener('pagehide', savePlace);
-  return {
-    leave() {
-      observer.disconnect();
-      if (!isNewDocument) {
-        savePlace();
-      }
-    },
-    async arrive() {
-      observer.disconnect();
-      place = savedPlace(isNewDocument);
-      isNewDocument = false;
-      await nextTick();
-      if (place) {
-        folds().forEach((fold, at) => fold.toggleAttribute('open', place.openFolds[at] === true));
-      }
-      observer.observe(document.body);
-    },
+  addEventListener('click', ({target}) => {
+    if (target.closest?.('a')?.href === location.href) {
+      // The search keeps the focus until it has closed.
+      requestAnimationFrame(focusHeading);
+    }
+  }, {capture: true});
+
+  return async () => {
+    observer.disconnect();
+    await nextTick();
+    // A search result may be the address that is already open.
+    const isReturn = displayed === null;
+    displayed = entryKey();
+    place = isReturn ? JSON.parse(places[displayed] ?? 'null') : null;
+    if (place) {
+      folds().forEach((fold, at) => fold.toggleAttribute('open', place.openFolds[at] === true));
+    } else {
+      focusHeading();
+    }
+    observer.observe(document.body);
   };
 }
