@@ -16,8 +16,7 @@ export function serve(port, root = ROOT, base = '/') {
   const server = createServer((request, response) => {
     const path = pathOf(request.url.startsWith(base) ? request.url.slice(base.length - 1) : '/404');
     if (path === '/learner.json') {
-      response.writeHead(200, {'Content-Type': TYPES['.json'], 'Cache-Control': 'no-store'});
-      response.end(JSON.stringify({served: true, modules: learner(root)}));
+      sendProgress(response, root);
       return;
     }
     if (path === '/favicon.ico') {
@@ -36,6 +35,17 @@ export function serve(port, root = ROOT, base = '/') {
     server.once('error', reject);
     server.listen(port, '127.0.0.1', () => resolve(server));
   });
+}
+
+/** A file can vanish while it is being read, as during `mvn clean`. The board then asks again. */
+function sendProgress(response, root) {
+  try {
+    const progress = JSON.stringify({served: true, modules: learner(root)});
+    response.writeHead(200, {'Content-Type': TYPES['.json'], 'Cache-Control': 'no-store'}).end(progress);
+  } catch (error) {
+    console.error(`Cannot read your progress: ${error.message}`);
+    response.writeHead(500).end();
+  }
 }
 
 /** The path of an address, or nothing that exists for one that is damaged. */

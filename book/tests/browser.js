@@ -39,8 +39,11 @@ export async function follow(page, {link: href, title}) {
   await page.locator('main h1', {hasText: title}).waitFor();
 }
 
-/** Opens a page, lets a test use it, and expects that the browser had nothing to complain about. */
-export async function visit(path, options, use) {
+/**
+ * Opens a page, lets a test use it, and expects that the browser had nothing to complain about,
+ * except for messages that match the option `tolerated`.
+ */
+export async function visit(path, {tolerated, ...options}, use) {
   const context = await browser.newContext({viewport: DESK, ...options});
   const page = await context.newPage();
   page.setDefaultTimeout(120_000);
@@ -52,7 +55,7 @@ export async function visit(path, options, use) {
   try {
     await page.goto(home + path);
     await use(page);
-    assert.deepEqual(complaints, []);
+    assert.deepEqual(complaints.filter(text => !tolerated?.test(text)), []);
   } finally {
     await context.close();
   }

@@ -1,7 +1,7 @@
 // The book in a real browser, as a reader has it: on a phone, at a desk, by day and by night.
 
 import assert from 'node:assert/strict';
-import {mkdirSync, writeFileSync} from 'node:fs';
+import {mkdirSync, rmSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {test} from 'node:test';
 import {sections} from '../build/course.js';
@@ -198,4 +198,24 @@ test('the board follows the test runs and suggests the next core exercise', () =
   // 6.3 is optional, and weeks 1 to 5 were skipped.
   await page.locator('.next a', {hasText: exercise('6.4').title}).click();
   await page.locator('main h1', {hasText: exercise('6.4').title}).waitFor();
+}));
+
+test('the board says when a request has failed, and catches up', () => visit('/', {tolerated: /^Failed to load resource/}, async page => {
+  const warning = page.getByRole('status').filter({hasText: 'not up to date'});
+  const row = page.locator('main li', {hasText: exercise('2.1').title});
+  await started(page);
+  await page.route('**/exercises.json', route => route.abort(), {times: 1});
+  await follow(page, {link: '/board.html', title: 'Progress board'});
+  await row.filter({hasText: 'not started'}).waitFor();
+
+  // The server cannot read a folder as a file.
+  const progress = join(copy, 'week02-ttl-lru/.progress/progress.txt');
+  mkdirSync(progress, {recursive: true});
+  await warning.waitFor();
+  assert.equal(await page.getByText('This page updates').count(), 0);
+  rmSync(progress, {recursive: true});
+  writeFileSync(progress, '2.1 done 1 5f0c\n');
+  await row.filter({hasText: 'done'}).waitFor();
+  await page.getByText('This page updates').waitFor();
+  assert.equal(await warning.count(), 0);
 }));

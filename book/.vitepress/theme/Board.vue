@@ -4,15 +4,25 @@ import {withBase} from 'vitepress';
 import {fromBoard, fromFile, fromProgress, nextExercise, together} from './progress.js';
 
 const EVERY_MILLIS = 2000;
+const TIMEOUT_MILLIS = 10_000;
 
 const modules = ref([]);
 const known = ref(new Map());
 const runs = ref({});
 const served = ref(false);
 const problem = ref('');
+/** Why the last refresh failed, or the empty string. */
+const failure = ref('');
 let timer;
+let isClosed = false;
 
-const load = async file => (await fetch(withBase(file), {cache: 'no-store'})).json();
+async function load(file) {
+  const response = await fetch(withBase(file), {cache: 'no-store', signal: AbortSignal.timeout(TIMEOUT_MILLIS)});
+  if (!response.ok) {
+    throw new Error(`${file} has status ${response.status}`);
+  }
+  return response.json();
+}
 
 function totals(rows) {
   const done = rows.filter(({state}) => state === 'done');
@@ -34,13 +44,27 @@ const tracesOf = week => (weeks.value.findLast(({module}) => module === week.mod
 
 /** Asks the program that serves the book. A copy on a web server has nobody to ask. */
 async function refresh() {
+  if (modules.value.length === 0) {
+    modules.value = await load('/exercises.json');
+  }
   const told = await load('/learner.json');
   served.value = told.served;
   if (served.value) {
     known.value = new Map(told.modules.flatMap(({progress, board}) =>
       [...together(fromProgress(progress), board ? fromBoard(board) : new Map())]));
     runs.value = Object.fromEntries(told.modules.map(({module, runs}) => [module, runs]));
-    timer = setTimeout(refresh, EVERY_MILLIS);
+  }
+}
+
+async function keepRefreshing() {
+  try {
+    await refresh();
+    failure.value = '';
+  } catch (error) {
+    failure.value = error.message;
+  }
+  if (!isClosed && (served.value || failure.value)) {
+    timer = setTimeout(keepRefreshing, EVERY_MILLIS);
   }
 }
 
@@ -61,15 +85,19 @@ async function choose(event) {
 
 const mark = state => ({done: '✓', begun: '◐', wrong: '✗', crashed: '✗', 'timed out': '✗'})[state] ?? '·';
 
-onMounted(async () => {
-  modules.value = await load('/exercises.json');
-  await refresh();
+onMounted(keepRefreshing);
+onUnmounted(() => {
+  isClosed = true;
+  clearTimeout(timer);
 });
-onUnmounted(() => clearTimeout(timer));
 </script>
 
 <template>
-  <p v-if="served">
+  <p v-if="failure" class="problem" role="status">
+    The board is not up to date ({{ failure }}), and keeps trying.
+    <template v-if="served">If you have stopped <code>./course book</code>, start it again.</template>
+  </p>
+  <p v-else-if="served">
     This page updates after every <code>./course test</code> or <code>mvn test</code> in your clone, so you can keep it open beside your editor.
   </p>
   <div v-else>
