@@ -1,6 +1,6 @@
 // The demonstrations: the cluster page on the simulated cluster of its tests, and two traces of the simulator.
 
-import {files, read} from './repository.js';
+import {files, isTracked, read} from './repository.js';
 
 const PAGE = 'final/src/main/resources/page';
 const VIEWER = 'coursekit/simulator/src/main/resources/dev/rediscover/simulator';
@@ -26,7 +26,7 @@ export function demoFiles() {
   const trace = name => [DEMOS[name].file,
     asDemo(withViewer(read(`book/demos/${name}.html`)), 'trace', '').replace('<title>', '<link rel="icon" href="data:,">\n<title>')];
   return new Map([
-    ...files(PAGE).filter(path => !path.endsWith('.md')).map(path => [path.replace(PAGE, 'demos/cluster'), read(path)]),
+    ...files(PAGE).filter(path => isTracked(path) && !path.endsWith('.md')).map(path => [path.replace(PAGE, 'demos/cluster'), read(path)]),
     [DEMOS.cluster.file, asDemo(read(`${PAGE}/index.html`), 'cluster', '../').replace('<header>', `<header>\n${LABEL}`)],
     ['demos/cluster/api.js', read('book/demos/api.js')],
     ['demos/cluster/fake-cluster.js', read('final/src/test/page/fake-cluster.js')],

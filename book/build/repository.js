@@ -6,6 +6,7 @@ import querystring from 'node:querystring';
 import {fileURLToPath} from 'node:url';
 import {coursePages} from './contents.js';
 import {headings, targets} from './markdown.js';
+import {trackedIn} from './tracked.js';
 
 export const ROOT = join(dirname(fileURLToPath(import.meta.url)), '../..');
 
@@ -17,6 +18,8 @@ const PICTURE = /\.(svg|png|jpe?g|gif|webp)$/;
 export const read = path => readFileSync(join(ROOT, path), 'utf8').replaceAll('\r\n', '\n');
 
 export const exists = path => existsSync(join(ROOT, path));
+
+export const isTracked = trackedIn(ROOT);
 
 const isFolder = path => exists(path) && statSync(join(ROOT, path)).isDirectory();
 
@@ -113,9 +116,11 @@ for (const page of pages) {
     }
     if (isFolder(path)) {
       linked.folders.add(path);
-      files(path).filter(file => !PICTURE.test(file) && !file.endsWith('.md')).forEach(file => linked.code.add(file));
-    } else {
-      (PICTURE.test(path) ? linked.pictures : linked.code).add(path);
+      files(path).filter(file => isTracked(file) && !PICTURE.test(file) && !file.endsWith('.md')).forEach(file => linked.code.add(file));
+    } else if (PICTURE.test(path)) {
+      linked.pictures.add(path);
+    } else if (isTracked(path)) {
+      linked.code.add(path);
     }
   }
 }
@@ -134,7 +139,8 @@ export const isFigure = path => linked.pictures.has(path) && /^<svg [^>]*viewBox
 export function solutionOf(path) {
   const inModule = path.replace(`${DESIGN}/`, 'system-design/');
   const solution = `solutions/${inModule}`;
-  return /^(week|exercises|system-design)[^/]*\/src\/main/.test(inModule) && exists(solution) && read(solution) !== read(path) ? solution : null;
+  return /^(week|exercises|system-design)[^/]*\/src\/main/.test(inModule) && isTracked(solution) && exists(solution)
+    && read(solution) !== read(path) ? solution : null;
 }
 
 /** The path of a relative link's target; nothing for links that leave the repository or stay on the page. */

@@ -54,6 +54,14 @@ function learnersCopy(name) {
   return root;
 }
 
+/** @param {string} root */
+function commitAll(root) {
+  for (const command of [['init'], ['add', '.'], ['commit', '--no-verify', '-m', 'Add notes']]) {
+    execFileSync('git', ['-c', 'user.name=Ada', '-c', 'user.email=ada@example.com',
+      '-c', 'commit.gpgSign=false', ...command], {cwd: root, stdio: 'pipe'});
+  }
+}
+
 test('every committed Markdown file of the course is a page', () => {
   const committed = execFileSync('git', ['ls-files', '*.md', ':!distribution/src'],
     {cwd: ROOT, encoding: 'utf8'}).trim().split('\n');
@@ -64,13 +72,28 @@ test('every committed Markdown file of the course is a page', () => {
 
 test('notes that a learner has committed are not pages', async () => {
   const root = learnersCopy('clone');
-  for (const command of [['init'], ['add', '.'], ['commit', '--no-verify', '-m', 'Add notes']]) {
-    execFileSync('git', ['-c', 'user.name=Ada', '-c', 'user.email=ada@example.com',
-      '-c', 'commit.gpgSign=false', ...command], {cwd: root, stdio: 'pipe'});
-  }
+  commitAll(root);
   const copied = await import(join(root, 'book/build/repository.js'));
   assert.deepEqual(copied.pages.map(({path}) => path),
     ['README.md', 'docs/limits.md', LOG, LESSON]);
+});
+
+test('a clone publishes only the source files that Git tracks', async () => {
+  const root = learnersCopy('untracked');
+  const tracked = 'week01-cache/src/main/José.txt';
+  writeFileSync(join(root, tracked), 'Published');
+  commitAll(root);
+  const source = 'week01-cache/src/main/java/dev/rediscover/store/Dict.java';
+  for (const path of ['week01-cache/src/main/my-notes.txt', 'vibing-history/my-notes.txt',
+    'final/src/main/resources/page/my-notes.txt', `solutions/${source}`]) {
+    mkdirSync(dirname(join(root, path)), {recursive: true});
+    writeFileSync(join(root, path), 'Private');
+  }
+  writeFileSync(join(root, LOG), '# Your progress log\n\n[notes](my-notes.txt)\n');
+  (await import(join(root, 'book/build/write.js'))).write();
+  const written = readdirSync(join(root, 'book/target/pages/public'), {recursive: true});
+  assert.deepEqual(written.filter(path => /my-notes|solutions/.test(path)), []);
+  assert.deepEqual([tracked, source].filter(path => !written.includes(`code/${path}.html`)), []);
 });
 
 test('a handout without Git builds despite dead links, without notes or solutions', () => {
