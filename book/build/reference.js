@@ -2,10 +2,11 @@
 
 import {posix} from 'node:path';
 import {targets} from './markdown.js';
-import {designs, drills, link, pageOf, read, resolve, solutionOf} from './repository.js';
+import {designs, drills, link, linked, pageOf, read, resolve, solutionOf} from './repository.js';
 
 /** @typedef {{path: string, text: string, exercise: ?{id: string}}} Page */
 /** @typedef {{text: string, href: string}} Link */
+/** @typedef {{path: string, name: string, line: number}} Method */
 
 const PROJECT_TOUR = 'solutions/project/README.md';
 
@@ -23,10 +24,17 @@ const indentOf = line => line.search(/\S|$/);
  * @param {string} id
  * @returns {{name: string, line: number}[]}
  */
-export function methodsOf(source, id) {
+const methodsOf = (source, id) => methodsWith(source, line => line.includes(`// exercise ${id} begin`));
+
+/**
+ * The methods that contain a line.
+ * @param {string} source formatted Java code
+ * @param {(line: string) => boolean} isWanted
+ * @returns {{name: string, line: number}[]}
+ */
+function methodsWith(source, isWanted) {
   const lines = source.split('\n');
-  const starts = lines.flatMap((marker, at) => (marker.includes(`// exercise ${id} begin`)
-    ? [declarationAround(lines, at)] : []));
+  const starts = lines.flatMap((line, at) => (isWanted(line) ? [declarationAround(lines, at)] : []));
   return [...new Set(starts)].filter(at => at >= 0)
     .map(at => ({name: lines[at].match(DECLARATION)[1], line: at + 1}));
 }
@@ -47,6 +55,20 @@ function editedMethods(page, path, id) {
     .flatMap(other => methodsOf(source, other))
     .filter(({name}) => isListed(name) && !own.some(method => method.name === name));
   return [...own, ...extended];
+}
+
+/**
+ * The methods of earlier exercises in which a comment such as `// Exercise 8.3 adds the sessions.`
+ * names a lesson. Its `Edit:` lists cannot name them all, because some are the reference's helpers.
+ * @param {Page} page
+ * @param {string} id
+ * @returns {Method[]}
+ */
+function commentedMethods(page, id) {
+  const namesLesson = (/** @type {string} */ line) =>
+    /^\s*\/\/ Exercises? \d/.test(line) && line.match(/\d+\.\d+/g)?.includes(id);
+  return [...linked.code].filter(path => path.startsWith(`solutions/${page.path.split('/')[0]}/src/main/`))
+    .flatMap(path => methodsWith(read(path), namesLesson).map(method => ({path, ...method})));
 }
 
 /** @param {string} path */
@@ -92,13 +114,15 @@ export function referenceLinks(page) {
     return [];
   }
   const id = page.exercise?.id ?? posix.basename(page.path, '.md');
-  const methods = solutionsIn(page, page.text).flatMap(path => editedMethods(page, path, id)
-    .map(({name, line}) => ({type: className(path), name, href: `/code/${path}.html#L${line}`})));
   // The `Edit:` lists give the order of implementation.
-  const position = (/** @type {{type: string, name: string}} */ {type, name}) =>
-    page.text.lastIndexOf(`[${type}.${name}](`);
-  return methods.sort((a, b) => position(a) - position(b)).map(({type, name, href}) =>
-    ({text: name === type ? `${name}'s constructor` : `${type}.${name}`, href}));
+  const position = (/** @type {Method} */ {path, name}) => page.text.lastIndexOf(`[${className(path)}.${name}](`);
+  const listed = solutionsIn(page, page.text)
+    .flatMap(path => editedMethods(page, path, id).map(method => ({path, ...method})))
+    .sort((a, b) => position(a) - position(b));
+  return [...listed, ...commentedMethods(page, id)].map(({path, name, line}) => ({
+    text: name === className(path) ? `${name}'s constructor` : `${className(path)}.${name}`,
+    href: `/code/${path}.html#L${line}`,
+  }));
 }
 
 /**

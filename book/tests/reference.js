@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import {readFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {test} from 'node:test';
-import {ROOT, designs, drills, exercisePages, link, read} from '../build/repository.js';
+import {ROOT, designs, drills, exercisePages, files, link, read} from '../build/repository.js';
 
 /**
  * The links in a built page's fold, which must be closed and directly follow the last hint.
@@ -22,24 +22,67 @@ function foldOf(page) {
     .map(([, href, text]) => ({href, text}));
 }
 
-test('a lesson links to the reference of each method that it asks for, in their order', () => {
-  const lessons = exercisePages.filter(({path}) => path.startsWith('week'));
+/** The methods of earlier exercises that an exercise changes, each with the marker of its region. */
+const EXTENDED = {
+  '4.5': {'ReplicaLink.received': 'exercise 4.2'},
+  '4.6': {'ReplicaLink.tick': 'exercise 4.2'},
+  '4.7': {'Primary.ack': 'exercise 4.3'},
+  '4.8': {'Primary.partialResync': 'exercise 4.5'},
+  '8.3': store({applyTransaction: 'exercise 8.1', loadLatestSnapshot: 'solution 8.2', takeSnapshot: 'exercise 8.2'}),
+  '8.4': store({applyTransaction: 'exercise 8.1', execute: 'solution 8.1', query: 'exercise 8.1'}),
+  '8.5': store({applyTransaction: 'exercise 8.1', execute: 'solution 8.1', answer: 'solution 8.1',
+    query: 'exercise 8.1', loadLatestSnapshot: 'solution 8.2', takeSnapshot: 'exercise 8.2'}),
+};
+
+/** @param {Record<string, string>} markers by the name of a method of week 8's state machine */
+function store(markers) {
+  return Object.fromEntries(Object.entries(markers).map(([name, marker]) => [`StoreStateMachine.${name}`, marker]));
+}
+
+/**
+ * The method that a link opens: its first line, and the last marker that begins before its end.
+ * @param {string} href
+ */
+function methodAt(href) {
+  const [, path, line] = href.match(/\/code\/(solutions\/.*)\.html#L(\d+)$/);
+  const lines = read(path).split('\n');
+  const declaration = lines[line - 1];
+  const end = lines.indexOf(`${declaration.match(/^ */)[0]}}`, line);
+  const markers = (/** @type {number} */ from) => lines.slice(from, end).join('\n').match(/(?<=\/\/ )(exercise|solution) \S+(?= begin)/g) ?? [];
+  return {declaration, inside: markers(line), last: markers(0).at(-1)};
+}
+
+const lessons = exercisePages.filter(({path}) => path.startsWith('week'));
+const namedLinks = page => foldOf(page).map(({href, text}) => ({href, text: text.replace(/^(\w+)'s constructor$/, '$1.$1')}));
+
+test('a lesson links to the reference of each method that it asks for, in their order, and then to those that it extends', () => {
   assert.ok(lessons.length > 100);
   for (const page of lessons) {
-    const links = foldOf(page).map(({href, text}) =>
-      ({href, text: text.replace(/^(\w+)'s constructor$/, '$1.$1')}));
+    const {id} = page.exercise;
+    const links = namedLinks(page);
     const asked = page.text.match(/(?<=^\s*(?:-|\d+\.) \[)\w+\.\w+(?=\]\(\S*src\/main)/gm);
-    assert.deepEqual(links.map(({text}) => text), asked, page.path);
+    const extended = EXTENDED[id] ?? {};
+    assert.deepEqual(links.map(({text}) => text), [...new Set([...asked, ...Object.keys(extended)])], page.path);
     for (const {href, text} of links) {
-      const [, path, line] = href.match(/\/code\/(solutions\/.*)\.html#L(\d+)$/);
-      const lines = read(path).split('\n').slice(line - 1);
-      assert.ok(lines[0].includes(` ${text.split('.')[1]}(`), `${text} opens ${lines[0]}`);
+      const {declaration, inside, last} = methodAt(href);
+      assert.ok(href.includes(`/${text.split('.')[0]}.java.html#`), `${text} opens ${href}`);
+      assert.ok(declaration.includes(` ${text.split('.')[1]}(`), `${text} opens ${declaration}`);
       // The name alone could be that of an overload.
-      const body = lines.slice(0, lines.indexOf(`${lines[0].match(/^ */)[0]}}`)).join('\n');
-      // In week 4, an exercise also extends the events of earlier ones.
-      const id = page.exercise.id.startsWith('4.') ? '4.' : `${page.exercise.id} begin`;
-      assert.ok(body.includes(`// exercise ${id}`), `${page.path}: ${text}`);
+      assert.ok(text in extended ? last === extended[text] : inside.includes(`exercise ${id}`), `${page.path}: ${text} is in ${last}`);
     }
+  }
+});
+
+test('the fold leaves out no region of an exercise, and no method that the page says to extend', () => {
+  const markers = files('solutions').filter(path => /^solutions\/week.*\/src\/main\/.*\.java$/.test(path))
+    .flatMap(path => read(path).match(/(?<=\/\/ )exercise \S+(?= begin)/g) ?? []);
+  for (const page of lessons) {
+    const links = namedLinks(page);
+    const isOwn = (/** @type {string} */ marker) => marker === `exercise ${page.exercise.id}`;
+    assert.deepEqual(links.flatMap(({href}) => methodAt(href).inside).filter(isOwn), markers.filter(isOwn), page.path);
+    const linked = links.flatMap(({text}) => text.split('.'));
+    const named = page.text.match(/(?<=extend your (own )?`)\w+/gi) ?? [];
+    assert.deepEqual(named.filter(name => !linked.includes(name)), [], page.path);
   }
 });
 

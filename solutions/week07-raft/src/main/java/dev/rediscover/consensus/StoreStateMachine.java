@@ -70,7 +70,7 @@ final class StoreStateMachine extends BaseStateMachine {
     // exercise 8.1 begin: execute a committed command
     LogEntryProto entry = transaction.getLogEntry();
     String text = entry.getStateMachineLogEntry().getLogData().toStringUtf8();
-    // Exercise 8.5 adds the time and the TTLs, and 8.3 the sessions.
+    // Exercise 8.3 adds the sessions, 8.4 the GET in execute, and 8.5 the time and the TTLs.
     long now = EntryTime.of(entry);
     if (!ttls.isEmpty()) {
       ttls.expire(now, data);
@@ -95,6 +95,7 @@ final class StoreStateMachine extends BaseStateMachine {
       ttls.remove(words[1]);
       return data.remove(words[1]) == null ? "+0" : "+1";
     }
+    // Exercise 8.5 adds PSETEX, and the removal of a TTL above.
     if (words[0].equals("PSETEX")) {
       return ttls.setWithTtl(command, now, data);
     }
@@ -136,7 +137,7 @@ final class StoreStateMachine extends BaseStateMachine {
   public synchronized CompletableFuture<Message> query(Message request) {
     // exercise 8.1 begin: answer a read without changing anything
     String query = request.getContent().toStringUtf8();
-    // Exercise 8.4 adds the barrier.
+    // Exercise 8.4 adds the barrier, and 8.5 the check in answer.
     return readBarrier.get().thenCompose(_ -> answer(query));
     // exercise 8.1 end
   }
@@ -163,6 +164,7 @@ final class StoreStateMachine extends BaseStateMachine {
     }
     var in = new DataInputStream(new ByteArrayInputStream(SnapshotFiles.read(snapshot)));
     data.clear();
+    // Exercises 8.3 and 8.5 add their tables.
     sessions.clear();
     ttls.clear();
     while (in.available() > 0) {
