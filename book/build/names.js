@@ -55,6 +55,13 @@ for (const {page, folder} of weeks) {
   name(`${folder}/plan.md`, [`week ${number} plan`]);
 }
 Object.entries(OTHERS).forEach(([place, names]) => name(place, names));
+const lastWrapUp = pageOf.get('week07-raft/week8/wrap-up.md');
+if (lastWrapUp) {
+  // The section that defines the term.
+  const line = lastWrapUp.text.split('\n').findIndex(text => text.includes('**finale**'));
+  const section = lastWrapUp.headings.findLast(heading => heading.line <= line) ?? lastWrapUp.headings[0];
+  name(`${lastWrapUp.path}#${section.anchor}`, ['finale', 'the finale']);
+}
 for (const {path, title} of drills) {
   name(path, [title, posix.basename(path, '.md')].flatMap(each => [each, `${each} drill`]));
 }

@@ -6,6 +6,7 @@ import {draw, isDrawing} from './drawing.js';
 import {sizeAttributes} from './images.js';
 import {drawRace, isRace} from './race.js';
 import {insertReference} from './reference.js';
+import {drawTimeline, isTimeline} from './timeline.js';
 
 const HTML = new Set(('a abbr b blockquote br code dd del details div dl dt em figure h1 h2 h3 h4 hr i img ins kbd li ol p pre '
   + 'small span strong sub summary sup table tbody td th thead tr u ul').split(' '));
@@ -62,6 +63,9 @@ export function inTheBook(md, base) {
       // Sentences wrap on a phone, but the columns of a table must stay aligned.
       const kind = /\S {2,}\S.* {2,}\S/.test(results) ? 'results' : 'results wrapped';
       return `${html}<pre class="${kind}" tabindex="0">${md.utils.escapeHtml(results)}</pre>\n`;
+    }
+    if (['', 'text'].includes(info.trim()) && isTimeline(content)) {
+      return drawTimeline(content, md.utils.escapeHtml);
     }
     return !info.trim() && isDrawing(content) ? draw(content) : fence(tokens, index, ...rest);
   };

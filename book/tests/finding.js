@@ -5,7 +5,7 @@ import {test} from 'node:test';
 import {weeks} from '../build/course.js';
 import {askedAs, namesOf} from '../build/names.js';
 import {designs, exercisePages, link, pageOf, read} from '../build/repository.js';
-import {follow, started, visit} from './browser.js';
+import {PHONE, follow, started, visit} from './browser.js';
 
 const week = number => link(weeks[number - 1].page);
 const INTERVIEW_PLAN = '/docs/syllabus.html#two-weeks-of-interview-preparation';
@@ -59,6 +59,24 @@ test('the search finds a page by another form of its title, and by a question', 
     const best = await results.evaluateAll(list => list.slice(0, 3).map(({pathname}) => pathname));
     assert.ok(best.some(path => path.endsWith(`/${name}.html`)), `${query} finds ${best}`);
   }
+}));
+
+test('the search lists the finale first, and a phone shows each of its results', () => visit('/', {viewport: PHONE}, async page => {
+  await started(page);
+  await page.keyboard.press('Control+k');
+  await page.locator('.VPLocalSearchBox input').fill('finale');
+  const best = page.locator('.VPLocalSearchBox .result').first();
+  const [path, anchor] = (await best.getAttribute('href')).split('#');
+  assert.equal(path, `${week(8)}wrap-up.html`);
+  await best.click();
+  const run = page.locator(`[id="${anchor}"] ~ :is(pre, div)`, {hasText: 'faults: linearizable'});
+  const {text, right} = await run.evaluate(block => {
+    const range = document.createRange();
+    range.selectNodeContents(block);
+    return {text: block.textContent, right: range.getBoundingClientRect().right};
+  });
+  assert.ok(right <= PHONE.width, `the results end at ${right} pixels`);
+  assert.ok(read(path.slice(1).replace(/html$/, 'md')).includes(text), text);
 }));
 
 test('every drill has names from interviews, and no other page has claimed them', () => {
