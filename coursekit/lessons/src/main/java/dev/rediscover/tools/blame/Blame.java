@@ -20,24 +20,6 @@ import org.jspecify.annotations.NullMarked;
 public final class Blame {
   private Blame() {}
 
-  /// @param arguments the repository, the module's folder, and the test JVM's flags
-  public static void main(String[] arguments) {
-    System.exit(run(Workspace.ofThisJvm(arguments, arguments[2])));
-  }
-
-  /// Traces a failure of a whole module, or of the tests that the property `test` names.
-  ///
-  /// @return the exit status
-  public static int run(Workspace workspace) {
-    try {
-      compileAndTrace(workspace, "");
-      return 0;
-    } catch (DeskError e) {
-      System.out.println(e.getMessage());
-      return 1;
-    }
-  }
-
   /// Whether an ID names a guided exercise or step in which the learner writes methods.
   public static boolean appliesTo(String id) {
     return ExerciseId.week(id) > 0 && !ExerciseId.isQuestion(id);

@@ -40,13 +40,12 @@ public final class Mock {
     debugging = new DebugRounds(root, record, debugTool);
   }
 
-  /// @param arguments the repository, and what is wanted: `true`, `answer`, `interview`, `next`, `facts`,
-  ///     numbers, `design`, `sheet` or `coding` with an optional name, or a topic and a level
-  public static void main(String[] arguments) {
-    run(Path.of(arguments[0]), arguments[1], List.of(), _ -> 1);
-  }
-
-  /// The same with the flags of `debug serve`, and the tool that only `./course` can start.
+  /// Prints what is wanted.
+  ///
+  /// @param wanted `true`, `answer`, `interview`, `next`, `facts`, numbers, `design`, `sheet` or
+  ///     `coding` with an optional name, or a topic and a level
+  /// @param serverFlags the flags of `debug serve`
+  /// @param debugTool the tool that only `./course` can start
   public static void run(
       Path root, String wanted, List<String> serverFlags, ToIntFunction<List<String>> debugTool) {
     DeskError.tell(() -> {

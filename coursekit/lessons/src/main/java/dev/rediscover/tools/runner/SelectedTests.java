@@ -10,11 +10,10 @@ import org.jspecify.annotations.NullMarked;
 
 /// The tests that a workspace selects, and the options that they read. They must be compiled.
 @NullMarked
-public class SelectedTests {
+public final class SelectedTests {
   private final Workspace workspace;
   private final List<TestBytecode> tests;
 
-  @SuppressWarnings("this-escape") // The only subclass has no state.
   public SelectedTests(Workspace workspace) {
     this.workspace = workspace;
     var classes = new TestClasses(workspace.testClasses());

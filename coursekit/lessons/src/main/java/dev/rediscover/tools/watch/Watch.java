@@ -35,7 +35,7 @@ import java.util.function.Consumer;
 ///
 /// Thread: the main one holds the state and prints. Others read keys, compile and run tests, and
 /// report through [#events].
-public class Watch implements WatchedWeek.Hands {
+public final class Watch implements WatchedWeek.Hands {
   /// How often the sources are looked at. Asking the system for news of them takes ten seconds on macOS.
   private static final int LOOK_MILLIS = 150;
 
@@ -55,8 +55,7 @@ public class Watch implements WatchedWeek.Hands {
   private BoardRun running;
   private boolean isBlaming;
 
-  @SuppressWarnings("this-escape") // The only subclass has no state.
-  protected Watch(Workspace workspace, String asked, WatchTerminal terminal) {
+  private Watch(Workspace workspace, String asked, WatchTerminal terminal) {
     this.workspace = workspace;
     module = workspace.module();
     this.terminal = terminal;

@@ -47,10 +47,6 @@ public record Workspace(
     var properties = new HashMap<String, String>();
     properties.put("rediscover.module", System.getProperty("rediscover.module", ""));
     properties.put("test.jvm", flags);
-    String tests = System.getProperty("rediscover.blame.tests", "");
-    if (!tests.isEmpty()) {
-      properties.put("test", tests);
-    }
     return new Workspace(Path.of(arguments[0]), module, libraries, properties);
   }
 
