@@ -70,7 +70,7 @@
     <!-- Which tests run: coursekit/README.md explains these, and the execution "select-tests". -->
     <pl>${session.request.selectedProjects}</pl>
     <started.in>${project.artifactId} ${project.file.canonicalPath}|${session.request.pom.canonicalPath}</started.in>
-    <request>${pl} ${session.userProperties} ${session.request.data}</request>
+    <request>${pl} ${session.userProperties}</request>
     <!-- The module's folder, with a dot for each slash, and a pattern for a -pl that names it. -->
     <module.path>none</module.path>
     <named>.*(?:[\[ /\\+?](?&lt;!solutions.)(?i:${module.path})(?:[/\\](?:pom.xml|\.)?)?|:${project.artifactId})[,\]].*</named>
@@ -463,8 +463,7 @@
                 </requireProperty>
                 <requireProperty>
                   <property>request</property>
-                  <!-- The updater of 1.8.0 ends with a build of the new root, which it marks. -->
-                  <regex>(?s).*course\.answered=.*|(?!.*[{ ](watch|blame|doctor|reset|compare|mock|update|lab|bench|race|start)=).*</regex>
+                  <regex>(?s)(?!.*[{ ](watch|blame|doctor|reset|compare|mock|update|lab|bench|race|start)=).*</regex>
                   <regexMessage>Maven only compiles, tests and packages. For everything else, run: ./course --help</regexMessage>
                 </requireProperty>
                 <requireProperty>

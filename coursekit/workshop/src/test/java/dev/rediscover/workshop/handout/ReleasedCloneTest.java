@@ -252,15 +252,14 @@ class ReleasedCloneTest {
         .doesNotContain("waits for");
   }
 
-  /// That release's Maven goes on to build the root of the updated clone, and names no goal.
   @Test
-  void cloneOf180_updatesThroughMaven() throws Exception {
+  void cloneOf180_keepsItsPasses() throws Exception {
     var clone = new SolvedClone(folder, ReleasedWork.V1_8);
     String test = "mvn -B test -pl week01-cache -Dexercise=";
     clone.learner().succeed(test + "1.0");
     Map<String, String> fingerprints = fingerprints(clone);
 
-    clone.update("mvn -B -Dupdate");
+    clone.update();
 
     assertThat(fingerprints(clone)).as("no pass becomes stale").containsAllEntriesOf(fingerprints);
     clone.learner().succeed(test + "1.1");

@@ -159,11 +159,7 @@ final class SolvedClone {
 
   /// Runs the release's own updater, which must reach HEAD, and returns its output.
   String update() throws Exception {
-    return update("./course update");
-  }
-
-  String update(String command) throws Exception {
-    String output = learner.succeed(command);
+    String output = learner.succeed("./course update");
 
     assertThat(output).contains("Updated to the version");
     assertThat(learner.git("merge-base", "HEAD", head)).isEqualTo(head);
