@@ -48,8 +48,6 @@ public final class BuiltWeeks {
         out.accept(type.describeStubs(unwritten) + ".");
       }
     }
-    // This comes last, because the reference's methods do not work in a designed class.
-    FormerlyGiven.complete(mine, reference, out);
     mine.removeSame(built);
     try (FileSystem jar = FileSystems.newFileSystem(library)) {
       mine.writeTo(jar.getPath("/"));

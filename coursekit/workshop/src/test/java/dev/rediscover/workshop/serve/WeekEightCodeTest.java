@@ -7,9 +7,12 @@ import dev.rediscover.tools.serve.BuiltWeeks;
 import dev.rediscover.tools.serve.ClassSet;
 import dev.rediscover.tools.serve.LabClasses;
 import dev.rediscover.tools.workspace.Workspace;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.instruction.ConstantInstruction;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -59,7 +62,22 @@ class WeekEightCodeTest {
     FileBytes.write(
         copy.lastWeek().resolve(adapter),
         FileBytes.read(root.resolve("solutions/week07-raft").resolve(adapter)));
-    assertThat(releasedRound(copy, copy.build().classes())).as("./course serve").isEqualTo(7);
+    ClassSet served = copy.build().classes();
+    assertThat(releasedRound(copy, served)).as("./course serve").isEqualTo(7);
+    assertThat(placeholders(builtServer(copy))).as("./serve needs whole weeks").contains("8.7");
+    assertThat(placeholders(served)).as("./course serve").doesNotContain("6.7", "8.6", "8.7");
+  }
+
+  /// The exercises whose placeholders are among some classes.
+  private static List<String> placeholders(ClassSet classes) {
+    return classes.all().stream()
+        .flatMap(type -> type.methods().stream())
+        .flatMap(method -> method.code().stream())
+        .flatMap(CodeModel::elementStream)
+        .map(code -> code instanceof ConstantInstruction load ? "" + load.constantValue() : "")
+        .filter(text -> text.startsWith("exercise "))
+        .map(text -> text.split("[ :]")[1])
+        .toList();
   }
 
   private ClassSet builtServer(LearnerCopy copy) throws Exception {
