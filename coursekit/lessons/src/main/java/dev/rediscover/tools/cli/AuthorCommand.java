@@ -31,6 +31,8 @@ import picocli.CommandLine.Spec;
 @NullMarked
 final class AuthorCommand implements Callable<Integer> {
   private static final String PACKAGE = "dev.rediscover.workshop.";
+  private static final String FORMAT = "format.FormatAll";
+  private static final String STARTERS = "starter.WriteStarters";
 
   /// The formatter and Error Prone use the compiler's internals.
   private static final List<String> COMPILER_ACCESS =
@@ -55,7 +57,7 @@ final class AuthorCommand implements Callable<Integer> {
 
   @Command(description = "Generate the starters, test fingerprints and bug hunts.")
   int starters(@Mixin AuthorOptions.Starters options) {
-    return run("starters", List.of(), "starter.WriteStarters");
+    return run("starters", List.of(), STARTERS);
   }
 
   @Command(description = "Check the starters, tests, mutants and pages.")
@@ -87,11 +89,59 @@ final class AuthorCommand implements Callable<Integer> {
 
   @Command(description = "Format the Java sources.")
   int format() {
-    return run("format", COMPILER_ACCESS, "format.FormatAll");
+    return run("format", COMPILER_ACCESS, FORMAT);
   }
 
   @Command(description = "Check the format of the Java sources, and lint them.")
   int lint() {
+    return runLint(List.of());
+  }
+
+  @Command(description = "Format, regenerate and lint what has changed.")
+  int tidy(
+      @Parameters(
+              paramLabel = "COMMIT",
+              arity = "0..1",
+              defaultValue = "HEAD",
+              description = "Include the commits since this one, such as main.")
+          String since) {
+    context.requireReference("author tidy");
+    return Tidy.run(context.catalog().root(), since, new TidySteps(program("tidy")));
+  }
+
+  private final class TidySteps implements Tidy.Steps {
+    private final ReferenceProgram program;
+
+    TidySteps(ReferenceProgram program) {
+      this.program = program;
+    }
+
+    @Override
+    public int format(String commit) {
+      return runAtRoot(program.java(main(COMPILER_ACCESS, FORMAT), List.of(commit)));
+    }
+
+    @Override
+    public int writeStarters() {
+      return runAtRoot(program.java(main(List.of(), STARTERS), List.of()));
+    }
+
+    @Override
+    public int regenerate(String module, String tests) {
+      System.out.println("Regenerating with " + tests + " ...");
+      Build build = program.build();
+      List<Path> modules = List.of(context.catalog().root().resolve(module));
+      List<String> goals = List.of("test", "-Dtest=" + tests, "-Dregenerate");
+      return build.exclusively(() -> build.maven(modules, goals));
+    }
+
+    @Override
+    public int lint(String commit) {
+      return runLint(List.of(commit));
+    }
+  }
+
+  private int runLint(List<String> arguments) {
     ReferenceProgram program = program("lint");
     Build build = program.build();
     // The profile adds the linters, which no other build should download.
@@ -111,6 +161,7 @@ final class AuthorCommand implements Callable<Integer> {
     // It runs for minutes, so it needs the optimizing compiler and a large heap.
     main.addAll(List.of("-XX:+UseParallelGC", "-Xms2g", "-Xmx4g"));
     main.addAll(List.of("--sun-misc-unsafe-memory-access=allow", PACKAGE + "lint.Lint"));
+    main.addAll(arguments);
     return runAtRoot(Programs.java(classPath, Map.of(), main));
   }
 
@@ -127,9 +178,11 @@ final class AuthorCommand implements Callable<Integer> {
   }
 
   private int run(String subcommand, List<String> flags, String mainClass) {
-    var main = new ArrayList<>(flags);
-    main.add(PACKAGE + mainClass);
-    return runAtRoot(program(subcommand).java(main));
+    return runAtRoot(program(subcommand).java(main(flags, mainClass)));
+  }
+
+  private static List<String> main(List<String> flags, String mainClass) {
+    return Stream.concat(flags.stream(), Stream.of(PACKAGE + mainClass)).toList();
   }
 
   private int runAtRoot(ProcessBuilder java) {

@@ -39,6 +39,12 @@ record ReferenceProgram(Context context, CommandLine command, String module) {
   ///
   /// @param main any flags of the JVM, and the main class
   ProcessBuilder java(List<String> main) {
+    List<String> typed = command.getParseResult().originalArgs();
+    return java(main, typed.subList(typed.indexOf(command.getCommandName()) + 1, typed.size()));
+  }
+
+  /// The same with other arguments.
+  ProcessBuilder java(List<String> main, List<String> arguments) {
     BuildRecord record = build().record(folder(), false);
     var classPath = new ArrayList<>(List.of(folder().resolve("target/classes")));
     classPath.addAll(record.runtimeLibraries());
@@ -47,8 +53,7 @@ record ReferenceProgram(Context context, CommandLine command, String module) {
     properties.put("course.root", context.catalog().root().toString());
     var words = new ArrayList<>(QUICK_START);
     words.addAll(main);
-    List<String> typed = command.getParseResult().originalArgs();
-    words.addAll(typed.subList(typed.indexOf(command.getCommandName()) + 1, typed.size()));
+    words.addAll(arguments);
     return Programs.java(classPath, properties, words);
   }
 }

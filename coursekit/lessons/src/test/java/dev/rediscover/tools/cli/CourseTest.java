@@ -146,6 +146,7 @@ class CourseTest {
             "handout out",
             "author",
             "author lint",
+            "author tidy",
             "author prove week01",
             "author prediction 1.21 8")) {
       assertThat(run(1, line)).contains("no source of the reference solution");

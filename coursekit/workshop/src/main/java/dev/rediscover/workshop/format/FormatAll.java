@@ -1,6 +1,7 @@
 package dev.rediscover.workshop.format;
 
 import dev.rediscover.grader.course.Repository;
+import dev.rediscover.tools.build.ChangedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,11 +10,14 @@ import java.nio.file.Path;
 public final class FormatAll {
   private FormatAll() {}
 
-  /// Takes no arguments; says which files it changed.
+  /// Says which files it changed. Given a commit, it formats only the files that differ from it.
   public static void main(String[] args) throws IOException {
     int changed = 0;
     int wrong = 0;
     var files = Repository.javaFiles();
+    if (args.length > 0) {
+      files = ChangedFiles.since(Repository.root(), args[0]).among(files);
+    }
     for (Path file : files) {
       String before = Files.readString(file);
       try {

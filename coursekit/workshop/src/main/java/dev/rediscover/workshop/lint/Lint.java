@@ -5,6 +5,7 @@ import dev.rediscover.grader.course.Texts;
 import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.lessons.io.TemporaryFiles;
 import dev.rediscover.lessons.io.Unchecked;
+import dev.rediscover.tools.build.ChangedFiles;
 import dev.rediscover.tools.source.MemoryCompiler.JavaRelease;
 import dev.rediscover.workshop.format.JavaStyle;
 import java.io.File;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
@@ -50,11 +52,16 @@ public final class Lint {
   private Lint() {}
 
   /// Exits with status 1 if there is a finding. The modules must have been compiled.
+  ///
+  /// @param args nothing, or a commit, to check only the files that differ from it
   public static void main(String[] args) throws IOException {
+    UnaryOperator<List<Path>> select =
+        args.length == 0 ? all -> all : ChangedFiles.since(Repository.root(), args[0])::among;
     CompletableFuture<List<String>> format =
-        CompletableFuture.supplyAsync(
-            () -> Repository.javaFiles().stream().flatMap(Lint::checkFormat).toList());
-    List<Path> files = LintScope.lintedFiles();
+        CompletableFuture.supplyAsync(() ->
+            select.apply(Repository.javaFiles()).stream().flatMap(Lint::checkFormat).toList());
+    List<Path> linted = LintScope.lintedFiles();
+    List<Path> files = LintScope.compilable(select.apply(linted), linted, classFolders());
     List<String> findings = new ArrayList<>();
     for (Path file : files) {
       findings.addAll(checkText(LintScope.name(file), Files.readAllLines(file)));
@@ -114,6 +121,9 @@ public final class Lint {
   }
 
   private static boolean compile(List<Path> files, Path output) throws IOException {
+    if (files.isEmpty()) {
+      return true;
+    }
     String ownClassPath = System.getProperty("java.class.path");
     List<String> classPath = new ArrayList<>(List.of(ownClassPath));
     classPath.addAll(classFolders());
