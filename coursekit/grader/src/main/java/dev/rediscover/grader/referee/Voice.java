@@ -1,15 +1,17 @@
 package dev.rediscover.grader.referee;
 
 import dev.rediscover.tools.worker.TestResult;
-import dev.rediscover.tools.worker.Wire;
+import dev.rediscover.tools.worker.TestResult.Verdict;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 
-/// What a referee says, each time with its seal.
+/// What a referee says, each time with its seal. It does not use Gson, which is on the class path
+/// and so within the submission's reach.
 ///
 /// Thread: any.
 public final class Voice {
@@ -46,9 +48,13 @@ public final class Voice {
     public static Message read(DataInputStream in, Seal seal) throws IOException {
       var body = new DataInputStream(new ByteArrayInputStream(seal.read(in)));
       Said said = Said.values()[body.readByte()];
-      return said == Said.FINISHED
-          ? new Message(said, "", Wire.readResult(body))
-          : new Message(said, Wire.text(body), null);
+      String text = readText(body);
+      if (said != Said.FINISHED) {
+        return new Message(said, text, null);
+      }
+      Verdict verdict = Verdict.values()[body.readByte()];
+      return new Message(
+          said, "", new TestResult(text, verdict, readText(body), readText(body), body.readInt()));
     }
   }
 
@@ -61,11 +67,29 @@ public final class Voice {
   }
 
   void say(Said said, String text) {
-    say(said, body -> Wire.text(body, text));
+    say(said, body -> writeText(body, text));
   }
 
   void finished(TestResult result) {
-    say(Said.FINISHED, body -> Wire.writeResult(body, result));
+    say(
+        Said.FINISHED,
+        body -> {
+          writeText(body, result.test());
+          body.writeByte(result.verdict().ordinal());
+          writeText(body, result.exercise());
+          writeText(body, result.message());
+          body.writeInt(result.runs());
+        });
+  }
+
+  private static void writeText(DataOutputStream out, String text) throws IOException {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    out.writeInt(bytes.length);
+    out.write(bytes);
+  }
+
+  private static String readText(DataInputStream in) throws IOException {
+    return new String(in.readNBytes(in.readInt()), StandardCharsets.UTF_8);
   }
 
   private interface Body {

@@ -4,7 +4,7 @@ import dev.rediscover.grader.course.GraderFailure;
 import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.lessons.limits.ProcessCpu;
 import dev.rediscover.tools.worker.JavaCommand;
-import dev.rediscover.tools.worker.Wire;
+import dev.rediscover.tools.worker.Messages;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -70,18 +69,8 @@ public final class Compiler implements AutoCloseable {
     var isOverLimit = new AtomicBoolean();
     Thread alarm = Thread.ofVirtual().start(() -> watch(running, isOverLimit));
     try {
-      Wire.map(out, sources);
-      out.flush();
-      String error = Wire.text(in);
-      Map<String, String> errorsByFile = Wire.map(in);
-      Map<String, byte[]> classes = new TreeMap<>();
-      for (int left = in.readInt(); left > 0; left--) {
-        String name = Wire.text(in);
-        byte[] bytes = new byte[in.readInt()];
-        in.readFully(bytes);
-        classes.put(name, bytes);
-      }
-      return new Compiled(classes, error, errorsByFile);
+      Messages.write(out, new Compiling.Request(sources));
+      return Messages.read(in, Compiled.class);
     } catch (IOException ended) {
       // Unlike the process, its handle leaves standard error open.
       running.toHandle().destroyForcibly();

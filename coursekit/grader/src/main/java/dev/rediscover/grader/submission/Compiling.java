@@ -2,8 +2,8 @@ package dev.rediscover.grader.submission;
 
 import dev.rediscover.grader.course.Texts;
 import dev.rediscover.tools.source.MemoryCompiler;
+import dev.rediscover.tools.worker.Messages;
 import dev.rediscover.tools.worker.Parent;
-import dev.rediscover.tools.worker.Wire;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -20,10 +20,12 @@ import java.util.TreeMap;
 /// The main class of a process that compiles, one submission after the other: some sources take a compiler
 /// forever, or all of its memory.
 ///
-/// Its arguments are the class path. A request is a number of sources, each with its path; the answer is
-/// what the compiler said, a number of paths, each with its errors, then a number of classes, each with its name.
+/// Its arguments are the class path. It answers each [Request] with a [Compiler.Compiled].
 final class Compiling {
   private static final int ERRORS_SHOWN = 5;
+
+  /// The sources by path.
+  record Request(Map<String, String> sources) {}
 
   private Compiling() {}
 
@@ -36,20 +38,13 @@ final class Compiling {
     while (true) {
       Map<String, String> sources;
       try {
-        sources = new TreeMap<>(Wire.map(in));
+        sources = new TreeMap<>(Messages.read(in, Request.class).sources());
       } catch (EOFException done) {
         return;
       }
       MemoryCompiler.Compiled compiled = compiler.compile(sources, classpath);
-      Wire.text(out, compiled.error());
-      Wire.map(out, errorsByFile(compiled));
-      out.writeInt(compiled.classes().size());
-      for (Map.Entry<String, byte[]> one : compiled.classes().entrySet()) {
-        Wire.text(out, one.getKey());
-        out.writeInt(one.getValue().length);
-        out.write(one.getValue());
-      }
-      out.flush();
+      var classes = new TreeMap<>(compiled.classes());
+      Messages.write(out, new Compiler.Compiled(classes, compiled.error(), errorsByFile(compiled)));
     }
   }
 

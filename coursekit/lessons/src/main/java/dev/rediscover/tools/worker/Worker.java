@@ -2,7 +2,6 @@ package dev.rediscover.tools.worker;
 
 import dev.rediscover.lessons.course.ModuleSources;
 import dev.rediscover.tools.source.MemoryCompiler;
-import dev.rediscover.tools.worker.Wire.Said;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
@@ -71,7 +70,7 @@ public final class Worker {
       } catch (IOException endOfInput) {
         break;
       }
-      Job job = Wire.readJob(jobs);
+      Job job = Messages.read(jobs, Job.class);
       last = worker.work(job, new Voice(answers, number));
       if (job.board()) {
         // The project's stages stop their servers in shutdown hooks.
@@ -112,10 +111,9 @@ public final class Worker {
         }
       }
     } catch (RuntimeException | LinkageError e) {
-      voice.say(Said.FAILED, out -> Wire.text(out, Failures.text(e)));
+      voice.say(Said.FAILED, Failures.text(e));
     }
-    boolean retires = spent;
-    voice.say(Said.DONE, out -> out.writeBoolean(retires));
+    voice.say(Said.DONE, spent);
     return spent;
   }
 
@@ -175,7 +173,7 @@ public final class Worker {
     }
     String error = compiled.error();
     if (!error.isEmpty()) {
-      voice.say(Said.NOT_COMPILED, out -> Wire.text(out, error));
+      voice.say(Said.NOT_COMPILED, error);
       return null;
     }
     return compiled.classes();
@@ -201,34 +199,28 @@ public final class Worker {
 
   /// What a worker says about one job.
   private record Voice(DataOutputStream out, long number) {
-    /// The contents of a message.
-    interface Body {
-      void writeTo(DataOutputStream out) throws IOException;
-    }
-
     void started(String test) {
-      say(Said.STARTED, body -> Wire.text(body, test));
+      say(Said.STARTED, test);
     }
 
     void finished(TestResult result) {
-      say(Said.FINISHED, body -> Wire.writeResult(body, result));
+      say(Said.FINISHED, result);
     }
 
     void printed(String line) {
-      say(Said.PRINTED, body -> Wire.text(body, line));
+      say(Said.PRINTED, line);
     }
 
     void listed(Listed listed) {
-      say(Said.LISTED, body -> Wire.writeListed(body, listed));
+      say(Said.LISTED, listed);
     }
 
-    void say(Said said, Body body) {
+    void say(Said said, Object body) {
       synchronized (out) {
         try {
           out.writeLong(number);
           out.writeByte(said.ordinal());
-          body.writeTo(out);
-          out.flush();
+          Messages.write(out, body);
         } catch (IOException e) {
           throw new UncheckedIOException("nobody listens", e);
         }

@@ -1,7 +1,6 @@
 package dev.rediscover.tools.worker;
 
 import dev.rediscover.tools.worker.TestResult.Verdict;
-import dev.rediscover.tools.worker.Wire.Said;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -110,7 +109,8 @@ public final class WorkerProcess implements AutoCloseable {
     String reason = "";
     try {
       long number = ThreadLocalRandom.current().nextLong();
-      Wire.writeJob(jobs, job, number);
+      jobs.writeLong(number);
+      Messages.write(jobs, job);
       while (!done && job.board()) {
         done = heard.next(answers, number);
       }
@@ -218,20 +218,20 @@ public final class WorkerProcess implements AutoCloseable {
         throw new IOException("somebody else spoke in the worker's name");
       }
       switch (Said.values()[in.readByte()]) {
-        case NOT_COMPILED -> compileError = Wire.text(in);
-        case FAILED -> throw new WorkerFailed(Wire.text(in));
-        case LISTED -> listed.add(Wire.readListed(in));
-        case PRINTED -> printed.accept(Wire.text(in));
-        case STARTED -> running = Wire.text(in);
+        case NOT_COMPILED -> compileError = Messages.read(in, String.class);
+        case FAILED -> throw new WorkerFailed(Messages.read(in, String.class));
+        case LISTED -> listed.add(Messages.read(in, Listed.class));
+        case PRINTED -> printed.accept(Messages.read(in, String.class));
+        case STARTED -> running = Messages.read(in, String.class);
         case FINISHED -> {
-          TestResult result = Wire.readResult(in);
+          TestResult result = Messages.read(in, TestResult.class);
           finished.merge(result.test(), result, TestResult::and);
           running = null;
           retires = isEnough.test(result);
           return retires;
         }
         case DONE -> {
-          retires = in.readBoolean();
+          retires = Messages.read(in, Boolean.class);
           return true;
         }
       }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The list of exempt files only shrinks, and the text checks report what they should.
 class LintTest {
   /// Lower this number when a file leaves the list. Never raise it.
-  private static final int EXEMPT_FILES = 1860;
+  private static final int EXEMPT_FILES = 1859;
 
   @Test
   void exemptList_namesExistingFiles_andHasNotGrown() throws IOException {
@@ -34,6 +35,21 @@ class LintTest {
         .extracting(file -> file.getFileName().toString())
         .contains("LintTest.java", "RaftSession.java", "QuietMaven.java")
         .doesNotContain("Dict.java");
+  }
+
+  @Test
+  void fileThatMavenDoesNotCompile_isLintedWithTheOthersOfItsKind(@TempDir Path classes)
+      throws IOException {
+    Files.createFile(classes.resolve("A.class"));
+    Files.createFile(classes.resolve("B.class"));
+    List<Path> all =
+        Stream.of("A", "B", "C", "D")
+            .map(name -> Repository.root().resolve("any/src/test/java/" + name + ".java"))
+            .toList();
+    List<String> folders = List.of(classes.toString());
+
+    assertThat(LintScope.compilable(all.subList(0, 1), all, folders)).containsExactly(all.get(0));
+    assertThat(LintScope.compilable(all.subList(2, 3), all, folders)).isEqualTo(all.subList(2, 4));
   }
 
   @Test
