@@ -120,7 +120,7 @@ export function referenceLinks(page) {
     .flatMap(path => editedMethods(page, path, id).map(method => ({path, ...method})))
     .sort((a, b) => position(a) - position(b));
   return [...listed, ...commentedMethods(page, id)].map(({path, name, line}) => ({
-    text: name === className(path) ? `${name}'s constructor` : `${className(path)}.${name}`,
+    text: name === className(path) ? `${name} constructor` : `${className(path)}.${name}`,
     href: `/code/${path}.html#L${line}`,
   }));
 }

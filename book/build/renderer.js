@@ -14,6 +14,12 @@ const HTML = new Set(('a abbr b blockquote br code dd del details div dl dt em f
 /** A table with a longer cell than this is read like a text, not compared like numbers. */
 const WORDY_LETTERS = 60;
 
+/** About this many letters of a table fit across a phone. */
+const PHONE_LETTERS = 40;
+
+/** A cell of this length is a phrase, not a number or a name. */
+const PHRASE_LETTERS = 25;
+
 /** Words of commands up to this length stay in one piece: `-pl`, `week01-cache`. */
 const WHOLE_LETTERS = 26;
 
@@ -64,10 +70,16 @@ export function inTheBook(md, base) {
       const kind = /\S {2,}\S.* {2,}\S/.test(results) ? 'results' : 'results wrapped';
       return `${html}<pre class="${kind}" tabindex="0">${md.utils.escapeHtml(results)}</pre>\n`;
     }
-    if (['', 'text'].includes(info.trim()) && isTimeline(content)) {
+    const isPlain = ['', 'text'].includes(info.trim());
+    if (isPlain && isTimeline(content)) {
       return drawTimeline(content, md.utils.escapeHtml);
     }
-    return !info.trim() && isDrawing(content) ? draw(content) : fence(tokens, index, ...rest);
+    if (!info.trim() && isDrawing(content)) {
+      return draw(content);
+    }
+    const block = fence(tokens, index, ...rest);
+    // A transcript wraps on a phone, unless it has aligned columns or underlines.
+    return isPlain && !/\S {2,}\S|^ {4}|^ *\^/m.test(content) ? block.replace('class="', 'class="transcript ') : block;
   };
   const render = md.render.bind(md);
   md.render = (text, env = {}) => {
@@ -88,7 +100,12 @@ function label(tokens, begin) {
   const cells = tokens.slice(begin, tokens.findIndex(({type}, at) => at > begin && type === 'table_close'));
   const text = token => token.children.filter(({type}) => /^(text|code_inline)$/.test(type)).map(({content}) => content).join('');
   const heads = cells.flatMap(({type}, at) => (type === 'th_open' ? [text(cells[at + 1])] : []));
-  if (heads.length < 3 || !cells.some(token => token.type === 'inline' && text(token).length > WORDY_LETTERS)) {
+  const texts = cells.filter(({type}) => type === 'inline').map(text);
+  const columns = heads.map((_, column) => texts.filter((_, at) => at % heads.length === column));
+  const longest = list => Math.max(...list.map(({length}) => length));
+  const leastWidth = columns.reduce((sum, column) => sum + longest(column.join(' ').split(' ')) + 2, 0);
+  const hidesPhrases = leastWidth > PHONE_LETTERS && longest(columns.at(-1)) > PHRASE_LETTERS;
+  if (!hidesPhrases && (heads.length < 3 || longest(texts) <= WORDY_LETTERS)) {
     return;
   }
   tokens[begin].attrJoin('class', 'wordy');

@@ -138,6 +138,16 @@ test('on a phone, a figure fits, a chart scrolls and a text diagram is drawn', (
   assert.ok(await page.locator('.drawing svg path.line').count() > 0, 'text diagrams become SVG');
 }));
 
+test('on a phone, the tables and transcripts of 8.2 to 8.4 need no scrolling', () => visit('/', {viewport: {width: 390, height: 844}}, async page => {
+  await started(page);
+  for (const id of ['8.2', '8.3', '8.4']) {
+    await follow(page, exercise(id));
+    const hidden = await page.locator('main :is(table, pre)').evaluateAll(list =>
+      list.filter(({scrollWidth, clientWidth}) => scrollWidth > clientWidth + 1).map(({textContent}) => textContent));
+    assert.deepEqual(hidden, [], id);
+  }
+}));
+
 test('the sidebar marks the current page as the reader goes forward and back', () => visit(exercise('6.7').link, {}, async page => {
   const isCurrent = id => page.locator('.VPSidebar [aria-current=page]', {hasText: exercise(id).title}).waitFor();
   await started(page);

@@ -53,7 +53,7 @@ function methodAt(href) {
 }
 
 const lessons = exercisePages.filter(({path}) => path.startsWith('week'));
-const namedLinks = page => foldOf(page).map(({href, text}) => ({href, text: text.replace(/^(\w+)'s constructor$/, '$1.$1')}));
+const namedLinks = page => foldOf(page).map(({href, text}) => ({href, text: text.replace(/^(\w+) constructor$/, '$1.$1')}));
 
 test('a lesson links to the reference of each method that it asks for, in their order, and then to those that it extends', () => {
   assert.ok(lessons.length > 100);
