@@ -22,13 +22,6 @@ public record Executables(List<String> path, boolean isWindows) {
   /// The file in which a learner writes the commands.
   static final String CONFIG_FILE = "course.conf";
 
-  private static final Map<String, String> TOOLCHAINS =
-      Map.of(
-          "python3", "Python 3 (https://www.python.org/downloads/)",
-          "go", "Go (https://go.dev/dl/)",
-          "cargo", "Rust (https://rustup.rs/)",
-          "node", "Node.js (https://nodejs.org/)");
-
   /// Fails on Python 2, whose `stdout` has no `buffer`.
   private static final String PRINT_INTERPRETER =
       "import sys; sys.stdout.buffer.write(sys.executable.encode())";
@@ -70,17 +63,19 @@ public record Executables(List<String> path, boolean isWindows) {
               new ServerError(
                   name + " is not a program in " + directory + ". Check its " + CONFIG_FILE));
     }
-    boolean isPython = name.matches("python3?|py");
+    Optional<Toolchain> known = Toolchain.of(name);
+    boolean isPython = known.equals(Optional.of(Toolchain.PYTHON));
     var errors = new StringBuilder();
     Optional<String> found = isPython ? python(errors) : onPath(name).findFirst();
-    String toolchain = TOOLCHAINS.getOrDefault(isPython ? "python3" : name, name);
+    String toolchain = known.map(Toolchain::describe).orElse(name);
     String problem =
         errors.isEmpty() ? name + " is not on the PATH." : "it does not start:" + errors;
     return found.orElseThrow(() ->
         new ServerError.MissingProgram("Your server needs " + toolchain + ", but " + problem));
   }
 
-  private Stream<String> onPath(String name) {
+  /// The programs of this name, in the order of the PATH.
+  public Stream<String> onPath(String name) {
     return path.stream()
         .filter(folder -> !folder.isEmpty())
         .flatMap(folder -> executable(folder.replace("\"", "") + "/" + name).stream());
