@@ -16,7 +16,7 @@ weights:
 # How much of an exercise's points (in percent) its tests earn one by one. 0: all tests or nothing.
 partial: 50
 
-# The deadline, with its time zone. Times in rosters, extensions, zips and Blackboard's file names are read in
+# The deadline, with its time zone. Times in rosters, extensions and Blackboard's file names are read in
 # that zone. To follow daylight saving time, name it: 2027-02-01T23:59:00+01:00[Europe/Berlin].
 due: 2027-02-01T23:59:00+01:00
 
@@ -25,9 +25,15 @@ late:
   percent-per-day: 10
   # How to read 3/2/2027 in a CSV file: day-first or month-first. Without this, such a date is an error.
   # date-order: day-first
-  # How many days late a student is, whatever the files say. See also --extensions FILE.
+  # Many zips have local times without a zone. Set this if every student works in the zone of `due`.
+  # one-time-zone: true
+  # How many days late all of a student's work is, whatever the files say. See also --extensions FILE.
   days:
     ann: 0
+
+# Exports a held-back row as it was graded. The points must be those on the class page.
+# accept:
+#   abe: 5.8
 
 # For Classroom 50's result.json. The assignment is also the column name in the gradebook files.
 classroom: rediscover

@@ -72,12 +72,6 @@
       <artifactId>commons-csv</artifactId>
       <version>${commons-csv.version}</version>
     </dependency>
-    <!-- ICU4J's detector takes some short UTF-8 rosters for Windows-1252. -->
-    <dependency>
-      <groupId>com.github.albfernandez</groupId>
-      <artifactId>juniversalchardet</artifactId>
-      <version>2.5.2</version>
-    </dependency>
     <!-- Submissions in tar archives. -->
     <dependency>
       <groupId>org.apache.commons</groupId>

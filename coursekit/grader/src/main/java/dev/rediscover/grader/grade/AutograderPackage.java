@@ -6,7 +6,6 @@ import dev.rediscover.grader.course.RealPaths;
 import dev.rediscover.grader.course.Refusal;
 import dev.rediscover.grader.course.Texts;
 import dev.rediscover.grader.judge.Kit;
-import dev.rediscover.grader.score.InstructorFile;
 import dev.rediscover.grader.score.Settings;
 import dev.rediscover.grader.workbench.Workbench;
 import dev.rediscover.lessons.course.ExercisePages;
@@ -94,7 +93,7 @@ public final class AutograderPackage {
         builder.addModules(modules);
         // Renaming an uncompressed entry would corrupt it.
         Texts.write(zip.getPath("/", REPORT, ClassRules.FILE), rules.text());
-        String yaml = grading.map(InstructorFile::read).map(InstructorFile::text).orElse("");
+        String yaml = grading.map(TextDecoder::read).orElse("");
         Files.writeString(zip.getPath(SETTINGS), yaml);
         try (Writer out = Files.newBufferedWriter(zip.getPath(OPTIONS))) {
           options.store(out, null);

@@ -38,6 +38,8 @@ import org.jspecify.annotations.NullMarked;
 final class ClassReview {
   private final Roster roster;
   private final Lateness lateness;
+  private final Map<Student, Double> accepted;
+  private final List<String> warnings = new ArrayList<>();
   private final Mistakes mistakes;
   private final List<String> strays;
   private final Map<String, List<Match>> copies = new TreeMap<>();
@@ -70,6 +72,12 @@ final class ClassReview {
       List<String> strays) {
     this.roster = roster;
     this.lateness = new Lateness(settings, roster, extensions);
+    warnings.addAll(lateness.warnings());
+    this.accepted =
+        roster.resolve(
+            "accept:",
+            settings.accepted(),
+            name -> warnings.add("accept: no student has this name: " + name));
     this.mistakes = new Mistakes(modules);
     this.strays = strays;
   }
@@ -163,7 +171,7 @@ final class ClassReview {
   }
 
   List<String> warnings() {
-    return lateness.warnings();
+    return List.copyOf(warnings);
   }
 
   private Map<Student, List<Hold>> uncountedByStudent() {
@@ -190,6 +198,7 @@ final class ClassReview {
     return new ClassFindings(
         roster,
         uncountedByStudent(),
+        accepted,
         copies,
         leftOut,
         warnings(),

@@ -4,6 +4,7 @@ import com.google.gson.Gson;
 import com.google.gson.JsonParseException;
 import dev.rediscover.grader.course.Texts;
 import dev.rediscover.grader.judge.FaultSymptoms;
+import dev.rediscover.grader.judge.OldToolchain;
 import dev.rediscover.grader.submission.BrokenFile;
 import dev.rediscover.lessons.io.Fingerprint;
 import dev.rediscover.tools.worker.TestResult;
@@ -63,10 +64,11 @@ final class Records {
   }
 
   /// A link error is never reused, because it depends on the grader too. Nor is a test that was
-  /// not reached, which may hide one.
+  /// not reached, which may hide one, nor a failure with a toolchain that may have been replaced.
   Optional<Judged> judged(String name, String print) {
     return read(name + "/" + print + ".json", Judged.class)
         .filter(known -> known.print().equals(print))
+        .filter(known -> known.notes().stream().noneMatch(OldToolchain::isNote))
         .filter(known ->
             known.results().stream()
                 .map(TestResult::message)

@@ -83,8 +83,16 @@ final class StageGrading {
         broken.add(new BrokenFile("The server", built.error(), needing));
       }
       Map<String, TestResult> results = court.judge(java.classes(), built, omitted);
-      return new Judged(print, List.copyOf(results.values()), "", java.notes(), broken);
+      var notes = new ArrayList<>(java.notes());
+      if (results.values().stream().anyMatch(StageGrading::hasFailed)) {
+        court.oldToolchain(server.files(), built).ifPresent(notes::add);
+      }
+      return new Judged(print, List.copyOf(results.values()), "", notes, broken);
     }
+  }
+
+  private static boolean hasFailed(TestResult result) {
+    return result.verdict() != Verdict.PASSED && result.verdict() != Verdict.SKIPPED;
   }
 
   /// The checks to run. Week 7 comes first, so that a hanging server cannot use up its time.

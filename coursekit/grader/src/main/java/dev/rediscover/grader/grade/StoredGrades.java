@@ -2,7 +2,7 @@ package dev.rediscover.grader.grade;
 
 import dev.rediscover.grader.course.Refusal;
 import dev.rediscover.grader.score.Grades;
-import dev.rediscover.grader.score.InstructorFile;
+import dev.rediscover.lessons.io.TextDecoder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -60,7 +60,7 @@ final class StoredGrades {
 
   private static List<String> grades(Path report, String name) {
     Path file = report.resolve(name);
-    try (CSVParser rows = CSVParser.parse(InstructorFile.read(file).text(), FORMAT)) {
+    try (CSVParser rows = CSVParser.parse(TextDecoder.read(file), FORMAT)) {
       return name.equals(GRADEBOOK) ? totals(rows) : sumsByWeek(rows);
     } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
       return List.of(name + " is damaged or was edited, so read the grades in index.html.");

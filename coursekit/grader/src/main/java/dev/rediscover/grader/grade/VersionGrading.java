@@ -3,6 +3,7 @@ package dev.rediscover.grader.grade;
 import dev.rediscover.grader.course.GraderFailure;
 import dev.rediscover.grader.grade.Versions.Version;
 import dev.rediscover.grader.judge.FaultSymptoms;
+import dev.rediscover.grader.judge.OldToolchain;
 import dev.rediscover.grader.report.Hold;
 import dev.rediscover.grader.report.Hold.Kind;
 import dev.rediscover.grader.score.ExerciseGrade;
@@ -205,6 +206,9 @@ final class VersionGrading {
   }
 
   private void keepBetter(Version version, WeekGrade run) {
+    run.notes().stream()
+        .filter(OldToolchain::isNote)
+        .forEach(note -> uncounted.add(new Hold(Kind.OLD_TOOLCHAIN, note)));
     for (ExerciseGrade grade : run.exercises()) {
       String id = grade.exercise();
       var choice = new Choice(version, grade, penalty(version, id), run.notes());
@@ -287,6 +291,6 @@ final class VersionGrading {
   private LatePenalty shown(LatePenalty penalty) {
     return penalty.days() > 0 || history.newestFirst().size() > 1
         ? penalty
-        : new LatePenalty(penalty.time(), 0, 1, "", penalty.doubt());
+        : new LatePenalty(penalty.time(), 0, 1, "", penalty.doubt(), penalty.leastShare());
   }
 }

@@ -102,8 +102,12 @@ final class Versions {
       }
       case Origin.Uploaded(var time) ->
           all.add(new Version(files, _ -> SubmissionTime.at(time, "upload"), true));
-      case Origin.FileTimes(var times) ->
-          all.add(new Version(files, id -> new FileDates(code(files), times).of(id, core), true));
+      case Origin.FileTimes(var times, boolean isLocal) ->
+          all.add(
+              new Version(
+                  files,
+                  id -> new FileDates(code(files), times).of(id, core).withLocal(isLocal),
+                  true));
     }
   }
 

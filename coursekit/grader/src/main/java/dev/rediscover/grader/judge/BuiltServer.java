@@ -89,6 +89,9 @@ public record BuiltServer(Path folder, String error) implements AutoCloseable {
       throw new GraderFailure(
           output + " The instructor must install it outside the home folder and grade again.");
     }
+    if (FaultSymptoms.isOutdated(output)) {
+      throw new GraderFailure("the toolchain is too old, so install a later one.\n" + output);
+    }
     if (status != ServerBuild.FAILED || output.isEmpty() || FaultSymptoms.inBuild(output)) {
       String why = output.isEmpty() ? "exit status " + status : output;
       throw new GraderFailure("the build could not run: " + why);

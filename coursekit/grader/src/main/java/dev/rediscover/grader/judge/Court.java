@@ -21,6 +21,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -159,6 +160,11 @@ public final class Court implements AutoCloseable {
   /// Builds a server in another language from the texts of its files.
   public BuiltServer build(Map<String, String> files) {
     return BuiltServer.of(files, launch, scratch);
+  }
+
+  /// The note for a server that failed, if an [OldToolchain] may be the cause.
+  public Optional<String> oldToolchain(Map<String, String> files, BuiltServer server) {
+    return OldToolchain.note(files, server.error(), launch, scratch);
   }
 
   /// A failure that the machine may have caused counts only if it happens again, and the reference

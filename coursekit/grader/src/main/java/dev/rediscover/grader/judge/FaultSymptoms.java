@@ -34,9 +34,13 @@ public final class FaultSymptoms {
       anyOf(
           RESOURCES,
           "signal: (killed|terminated|9|15)|Killed signal|\\] Killed",
-          // An incomplete or outdated toolchain.
-          "with status 127|rustup could not choose|linker `\\S+` not found|requires rustc",
-          "cannot find GOROOT|go: download go|requires go >=");
+          // An incomplete toolchain.
+          "with status 127|rustup could not choose|linker `\\S+` not found|cannot find GOROOT");
+
+  private static final Pattern OUTDATED =
+      anyOf(
+          "requires rustc|lock file version|feature `edition\\d+` is required",
+          "this version of Cargo is older|go: download go|requires go >=");
 
   /// A class whose initializer has thrown is missing too, but that is the submission's fault.
   private static final Pattern UNLINKED =
@@ -75,6 +79,15 @@ public final class FaultSymptoms {
 
   /// Whether the output of a failed build has a symptom.
   static boolean inBuild(String output) {
-    return IN_BUILD.matcher(STRING_LITERAL.matcher(output).replaceAll("")).find();
+    return IN_BUILD.matcher(withoutStrings(output)).find();
+  }
+
+  /// Whether the toolchain refused a build because its files ask for a later version.
+  static boolean isOutdated(String output) {
+    return OUTDATED.matcher(withoutStrings(output)).find();
+  }
+
+  private static String withoutStrings(String output) {
+    return STRING_LITERAL.matcher(output).replaceAll("");
   }
 }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.NullMarked;
 /// What a run found out about the class apart from the points.
 ///
 /// @param uncounted the work of each student that may be missing from the grade
+/// @param accepted the grades that the instructor has checked
 /// @param copies the exercises that resemble the reference solution, by submission
 /// @param leftOut the files that were not graded, each with the reason
 /// @param warnings names in the instructor's files that match no student, and the reverse
@@ -20,6 +21,7 @@ import org.jspecify.annotations.NullMarked;
 public record ClassFindings(
     Roster roster,
     Map<Student, List<Hold>> uncounted,
+    Map<Student, Double> accepted,
     Map<String, List<Match>> copies,
     List<String> leftOut,
     List<String> warnings,

@@ -11,7 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /// A student with their totals.
 ///
@@ -42,7 +44,7 @@ record GradebookRow(
     if (isKept()) {
       return List.of();
     }
-    List<Hold> doubts = doubts(findings);
+    List<Hold> doubts = unaccepted(doubts(findings), findings.accepted().get(student));
     boolean isSetInLms =
         !existing.text().isEmpty() && exported.of(student).stream().allMatch(existing::differsFrom);
     if (isSetInLms && (existing.differsFrom(grades.points()) || !doubts.isEmpty())) {
@@ -51,6 +53,30 @@ record GradebookRow(
       return List.of(new Hold(Kind.SET_IN_LMS, both));
     }
     return doubts;
+  }
+
+  /// An acceptance names the grade, so that it cannot release one that the instructor has not seen.
+  private List<Hold> unaccepted(List<Hold> doubts, @Nullable Double accepted) {
+    if (accepted == null) {
+      return doubts;
+    }
+    String own = Grades.number(grades.points());
+    if (own.equals(Grades.number(accepted))) {
+      return doubts.stream().filter(hold -> !hold.kind().isAcceptable()).toList();
+    }
+    String both = "accept: has " + Grades.number(accepted) + ", but the grade is " + own;
+    return Stream.concat(doubts.stream(), Stream.of(new Hold(Kind.NOT_AS_ACCEPTED, both))).toList();
+  }
+
+  /// The most by which the instructor's decision can change the grade, or 0 if that is unknown.
+  double pointsAtStake(Kind kind, double pointsMax) {
+    return switch (kind) {
+      case UNDATED ->
+          grades.weeks().stream().mapToDouble(week -> week.weight() * week.pointsInDoubt()).sum();
+      case MISSING, UNREADABLE, UNMERGED, UNTESTED, OLD_TOOLCHAIN -> pointsMax - grades.points();
+      case UNMATCHED -> grades.points();
+      case NOT_GRADED, NOT_AS_ACCEPTED, SET_IN_LMS -> 0;
+    };
   }
 
   /// Why the computed grade may be wrong.

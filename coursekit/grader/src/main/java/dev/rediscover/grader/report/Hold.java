@@ -21,9 +21,15 @@ public record Hold(Kind kind, String detail) {
     UNTESTED(
         "with untested versions",
         "Grade again to continue. If the row stays, enter its grade in the LMS."),
+    OLD_TOOLCHAIN(
+        "with a toolchain that is too old",
+        "Install the version on the class page, or grade in the container."),
     UNDATED(
         "possibly later than graded",
-        "Set late: days: in the grading file, or the roster's submitted column."),
+        "Set accept: or late: days: in the grading file, or add a submitted column."),
+    NOT_AS_ACCEPTED(
+        "accepted with another grade",
+        "Correct or remove the entry under accept: in the grading file."),
     SET_IN_LMS(
         "graded in the LMS", "That grade stays. To replace it, clear its cell in the roster.");
 
@@ -33,6 +39,14 @@ public record Hold(Kind kind, String detail) {
     Kind(String label, String advice) {
       this.label = label;
       this.advice = advice;
+    }
+
+    /// Whether `accept:` in the grading file releases such a row.
+    boolean isAcceptable() {
+      return switch (this) {
+        case MISSING, UNREADABLE, UNMERGED, UNTESTED, OLD_TOOLCHAIN, UNDATED -> true;
+        case NOT_GRADED, UNMATCHED, NOT_AS_ACCEPTED, SET_IN_LMS -> false;
+      };
     }
   }
 }

@@ -12,7 +12,7 @@ import java.util.function.Function;
 final class LearnerPage {
   private LearnerPage() {}
 
-  static String of(Grades grades, String name, Mistakes mistakes) {
+  static String of(Grades grades, String name, boolean isHeld, Mistakes mistakes) {
     if (grades.failure().isPresent()) {
       String why = Html.text(grades.failure().get());
       return Html.page(name, "<p>This submission is not graded yet.</p>\n<pre>" + why + "</pre>\n");
@@ -23,6 +23,10 @@ final class LearnerPage {
         "<p>%s of %s points.</p>\n",
         Grades.number(grades.points()),
         Grades.number(grades.pointsMax()));
+    if (isHeld) {
+      body.append(
+          "<p><mark>This grade is not final.</mark> Your instructor has to review it.</p>\n");
+    }
     for (WeekGrade week : grades.weeks()) {
       week(body, week, exercise -> mistakes.of(grades.submission(), exercise));
     }

@@ -40,10 +40,13 @@ public final class Reports {
     // Classroom 50's variables describe one submission.
     Map<String, String> environment = grades.size() == 1 ? System.getenv() : Map.of();
     writeCsv(folder.resolve("grades.csv"), Csv.of(grades, mistakes));
+    List<Grades> held =
+        gradebooks.rows().stream().filter(GradebookRow::isHeld).map(GradebookRow::grades).toList();
     for (Grades one : grades) {
       Path own = folder.resolve(LEARNERS).resolve(one.submission());
       Texts.write(
-          own.resolve("index.html"), LearnerPage.of(one, names.text(one.submission()), mistakes));
+          own.resolve("index.html"),
+          LearnerPage.of(one, names.text(one.submission()), held.contains(one), mistakes));
       Texts.write(own.resolve("junit.xml"), JUnitXml.of(one));
       Path gradescope = own.resolve("gradescope/results.json");
       Path classroom = own.resolve("classroom50/result.json");

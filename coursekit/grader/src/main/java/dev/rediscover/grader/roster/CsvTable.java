@@ -15,14 +15,13 @@ import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 import org.jspecify.annotations.NullMarked;
 
-/// A table of students as a spreadsheet saves it: in any common encoding, with any common
-/// delimiter, and possibly with title rows above the header.
+/// A table of students as a spreadsheet saves it: with any common delimiter, and possibly with
+/// title rows above the header.
 ///
 /// @param header the cells of the header row
 /// @param rows the non-empty rows below it
-/// @param encodingDoubt a warning if the file's encoding had to be guessed
 @NullMarked
-record CsvTable(List<String> header, List<Row> rows, Optional<String> encodingDoubt) {
+record CsvTable(List<String> header, List<Row> rows) {
   private static final String DELIMITERS = ",;\t|";
   private static final int TITLE_ROWS_MAX = 30;
 
@@ -73,13 +72,7 @@ record CsvTable(List<String> header, List<Row> rows, Optional<String> encodingDo
   ///
   /// @throws IllegalArgumentException if it is not such a table
   static CsvTable read(Path file) {
-    InstructorFile content = InstructorFile.read(file);
-    String text = content.text();
-    if (text.startsWith("PK\3\4") || text.contains("\0")) {
-      throw new IllegalArgumentException(
-          "this is not a text file, or is UTF-16 without a byte order mark;"
-              + " save the sheet as CSV UTF-8");
-    }
+    String text = InstructorFile.read(file, InstructorFile.SAVE_AS_CSV);
     int best = 0;
     char delimiter = ',';
     int headerIndex = 0;
@@ -106,10 +99,7 @@ record CsvTable(List<String> header, List<Row> rows, Optional<String> encodingDo
       throw new IllegalArgumentException("a quoted cell is not closed: " + error.get());
     }
     List<String> header = lines.get(headerIndex).cells();
-    return new CsvTable(
-        header,
-        rows(header, lines.subList(headerIndex + 1, lines.size())),
-        content.encodingDoubt().map(doubt -> file.getFileName() + " " + doubt));
+    return new CsvTable(header, rows(header, lines.subList(headerIndex + 1, lines.size())));
   }
 
   /// Adds the lines of a text to `lines`, and returns the error that stopped the parser.

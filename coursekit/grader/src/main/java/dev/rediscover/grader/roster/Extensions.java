@@ -86,7 +86,7 @@ public final class Extensions {
         if (!columns.isEmpty() && !modules.isEmpty()) {
           UnreadColumns.requireApproval(table, row);
           checkSubmission(table, row, roster);
-          checkEncoding(table, Student.of(row), roster);
+          checkEncoding(Student.of(row), roster);
           Extension extension = parse(row, columns, settings);
           extensions.grant(Student.of(row), extension, modules, roster, place);
         }
@@ -101,12 +101,10 @@ public final class Extensions {
   }
 
   /// A garbled name would cost its student the extension.
-  private static void checkEncoding(CsvTable table, Student named, Roster roster) {
-    if (table.encodingDoubt().isPresent()
-        && named.describe().chars().anyMatch(c -> c >= 0x80)
-        && find(named, roster).isEmpty()) {
-      throw Refusal.of(
-          "\"%s\" matches no student; %s", named.describe(), table.encodingDoubt().get());
+  private static void checkEncoding(Student named, Roster roster) {
+    Optional<String> fault = Names.encodingFault(named.name());
+    if (fault.isPresent() && find(named, roster).isEmpty()) {
+      throw new IllegalArgumentException(fault.get());
     }
   }
 

@@ -1,7 +1,6 @@
 package dev.rediscover.grader.roster;
 
 import dev.rediscover.grader.course.CourseModule;
-import dev.rediscover.grader.course.Refusal;
 import dev.rediscover.grader.roster.Extensions.DaysLate;
 import dev.rediscover.grader.roster.Extensions.Deadline;
 import dev.rediscover.grader.roster.Extensions.Extension;
@@ -46,20 +45,12 @@ public final class Lateness {
     this.settings = settings;
     this.extensions = extensions;
     warnings.addAll(roster.warnings());
-    settings
-        .lateDays()
-        .forEach((name, days) -> {
-          List<Student> found = roster.find(name);
-          if (found.size() > 1) {
-            throw Refusal.of(
-                "late: days: \"%s\" matches %s; use an ID", name, Roster.describe(found));
-          }
-          if (found.isEmpty()) {
-            warnings.add("late: days: no submission has this name: " + name);
-          } else {
-            overrides.put(found.getFirst().submissionName(), days);
-          }
-        });
+    roster
+        .resolve(
+            "late: days:",
+            settings.lateDays(),
+            name -> warnings.add("late: days: no submission has this name: " + name))
+        .forEach((student, days) -> overrides.put(student.submissionName(), days));
     warnings.addAll(extensions.warnings());
     if (settings.due().isEmpty() && settings.percentPerDay() > 0) {
       warnings.add(
@@ -122,43 +113,65 @@ public final class Lateness {
     }
     // A time from elsewhere does not say which version counted.
     String version = written.source().isEmpty() ? "" : ", " + written.source();
-    SubmissionTime time = listed == null ? written : SubmissionTime.at(listed, "roster" + version);
+    SubmissionTime own = settings.isOneTimeZone() ? written : written.inAnyZone(settings.zone());
+    SubmissionTime time = listed == null ? own : SubmissionTime.at(listed, "roster" + version);
     Double override = overrides.get(name);
     if (override != null) {
-      return penalty(time, override, "set in the grading file" + version, "");
+      return penalty(time, override, "set in the grading file" + version);
     }
     Extension extension = extensions.of(name, module).orElse(null);
     if (extension instanceof DaysLate(double days)) {
-      return penalty(time, days, "set in the extensions" + version, "");
+      return penalty(time, days, "set in the extensions" + version);
     }
     Settings policy = extension instanceof Deadline(Instant due) ? settings.withDue(due) : settings;
     double days = policy.daysLate(time.earliest());
     String basis =
         time.earliest().equals(Instant.EPOCH)
             ? time.source()
-            : TIME.format(time.earliest().atZone(settings.zone())) + ", " + time.source();
+            : format(time.earliest()) + ", " + time.source();
     if (platform == Platform.CANVAS && !submission.sender().orElseThrow().isMarkedLate()) {
-      return penalty(time, 0, basis, "");
+      return penalty(time, 0, basis);
     }
     if (platform == Platform.CANVAS && listed == null) {
       // The marker and the times in an archive are only lower bounds.
       boolean isByMarker = days == 0 && extension == null;
-      double least = isByMarker ? 1 : days;
       String doubt = "Canvas marked it as late, and does not say by how much";
-      return penalty(
-          time,
-          least,
-          isByMarker ? "Canvas' LATE marker" : basis,
-          mayCostMore(policy, least, Instant.MAX) ? doubt : "");
+      var open = new SubmissionTime(time.earliest(), Instant.MAX, time.source(), doubt);
+      return isByMarker
+          ? withDoubt(open, 1, "Canvas' LATE marker", policy)
+          : withDoubt(open, days, basis, policy);
     }
-    return penalty(time, days, basis, mayCostMore(policy, days, time.latest()) ? time.doubt() : "");
+    return withDoubt(time, days, basis, policy);
   }
 
-  private static boolean mayCostMore(Settings policy, double days, Instant latest) {
-    return policy.share(policy.daysLate(latest)) < policy.share(days);
+  private LatePenalty penalty(SubmissionTime time, double days, String basis) {
+    double share = settings.share(days);
+    return new LatePenalty(time.earliest(), days, share, basis, "", share);
   }
 
-  private LatePenalty penalty(SubmissionTime time, double days, String basis, String doubt) {
-    return new LatePenalty(time.earliest(), days, settings.share(days), basis, doubt);
+  /// The penalty, with the time's doubt if the end of its range would cost more.
+  private LatePenalty withDoubt(SubmissionTime time, double days, String basis, Settings policy) {
+    double share = policy.share(days);
+    double least = policy.share(policy.daysLate(time.latest()));
+    if (least >= share) {
+      return penalty(time, days, basis);
+    }
+    String due = format(policy.due().orElseThrow());
+    String doubt = time.doubt() + " (" + range(time) + ", due " + due + ")";
+    return new LatePenalty(time.earliest(), days, share, basis, doubt, least);
+  }
+
+  private String range(SubmissionTime time) {
+    boolean hasStart = !time.earliest().equals(Instant.EPOCH);
+    if (time.latest().equals(Instant.MAX)) {
+      return hasStart ? "written " + format(time.earliest()) + " or later" : "undated";
+    }
+    return hasStart
+        ? "written between " + format(time.earliest()) + " and " + format(time.latest())
+        : "written " + format(time.latest()) + " or earlier";
+  }
+
+  private String format(Instant time) {
+    return TIME.format(time.atZone(settings.zone()));
   }
 }

@@ -1,16 +1,35 @@
 package dev.rediscover.grader.roster;
 
+import dev.rediscover.grader.score.InstructorFile;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /// Compares names and IDs as different systems write them.
 @NullMarked
 final class Names {
+  /// A letter that a code page lacked, or the bytes of UTF-8 as the letters of Windows-1252.
+  private static final Pattern GARBLED =
+      Pattern.compile("[?\uFFFD]|[Â-ß][\\x80-\\xBF€‚ƒ„…†‡ˆ‰Š‹ŒŽ˜™š›œžŸ]|[à-ï][\\x80-\\xBF]");
+
   private Names() {}
+
+  /// Explains why a name matches nothing, if a conversion between encodings has damaged it.
+  static Optional<String> encodingFault(String name) {
+    return Optional.of(name)
+        .filter(GARBLED.asPredicate())
+        .map(_ ->
+            String.format(
+                Locale.ROOT,
+                "the name \"%s\" was saved in the wrong encoding; correct it, and %s",
+                name,
+                InstructorFile.SAVE_AS_CSV));
+  }
 
   /// The letters and digits of a text, in lower case and without accents.
   static String key(String text) {

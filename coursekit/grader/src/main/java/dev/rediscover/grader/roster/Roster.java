@@ -4,9 +4,12 @@ import dev.rediscover.grader.course.Refusal;
 import dev.rediscover.grader.submission.Submission;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -37,7 +40,6 @@ public record Roster(
       CsvTable table = CsvTable.read(file);
       var students = new ArrayList<Student>();
       var warnings = new ArrayList<>(UnreadColumns.warnInRoster(table));
-      table.encodingDoubt().ifPresent(warnings::add);
       List<String> pointsPossible = List.of();
       List<Student> left = submissions.stream().map(one -> Student.of(one, true)).toList();
       for (CsvTable.Row row : table.rows()) {
@@ -47,7 +49,7 @@ public record Roster(
         } else if (row.looksLikeSummary()
             && left.stream().noneMatch(one -> Names.isSameName(one.name(), row.label()))) {
           warnings.add(row.skipped(file));
-        } else if (!Names.key(student.name()).isEmpty() && !isRepeated(student, students)) {
+        } else if (isNamed(student) && !isRepeated(student, students)) {
           students.add(student);
         }
       }
@@ -57,12 +59,30 @@ public record Roster(
       left = match(students, left, Roster::byId);
       left = match(students, left, Roster::byName);
       left.forEach(Roster::requireDecodedName);
+      if (!left.isEmpty()) {
+        warnings.addAll(garbledNames(file, table, students));
+      }
       students.addAll(left);
       return new Roster(
           List.copyOf(students), table.header(), pointsPossible, List.copyOf(warnings));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
     }
+  }
+
+  /// A code page without a name's letters leaves only question marks of it.
+  private static boolean isNamed(Student student) {
+    return !Names.key(student.name()).isEmpty() || student.name().contains("??");
+  }
+
+  /// The rows that may belong to an unmatched submission.
+  private static List<String> garbledNames(Path file, CsvTable table, List<Student> students) {
+    return table.rows().stream()
+        .filter(row -> students.contains(Student.of(row)))
+        .flatMap(row ->
+            Names.encodingFault(Student.of(row).name()).stream()
+                .map(fault -> file.getFileName() + ", line " + row.line() + ": " + fault))
+        .toList();
   }
 
   private static boolean isRepeated(Student student, List<Student> earlier) {
@@ -120,6 +140,10 @@ public record Roster(
     if (found.size() == 1 && found.getFirst().contradicts(submitter)) {
       if (named.isEmpty()) {
         requireDecodedName(submitter);
+        Optional<String> fault = Names.encodingFault(found.getFirst().name());
+        if (fault.isPresent()) {
+          throw new IllegalArgumentException(fault.get());
+        }
         throw Refusal.of(
             "the submission %s has the number of %s, but another name; if it is a group's,"
                 + " replace it with a copy for each member, named after that member",
@@ -165,6 +189,28 @@ public record Roster(
         .filter(found -> !found.isEmpty())
         .findFirst()
         .orElse(List.of());
+  }
+
+  /// Finds the students that a map in the grading file names.
+  ///
+  /// @param key the map's key in that file, for messages
+  /// @param unknown receives each name that matches no student
+  /// @throws IllegalArgumentException if a name is ambiguous
+  public Map<Student, Double> resolve(
+      String key, Map<String, Double> byName, Consumer<String> unknown) {
+    var resolved = new HashMap<Student, Double>();
+    byName.forEach((name, value) -> {
+      List<Student> found = find(name);
+      if (found.size() > 1) {
+        throw Refusal.of("%s \"%s\" matches %s; use an ID", key, name, describe(found));
+      }
+      if (found.isEmpty()) {
+        unknown.accept(name);
+      } else {
+        resolved.put(found.getFirst(), value);
+      }
+    });
+    return resolved;
   }
 
   private static boolean hasEntryNamed(Optional<Submission> submission, String name) {

@@ -9,9 +9,11 @@ import org.jspecify.annotations.NullMarked;
 /// @param share what is left of its points, from 0 to 1
 /// @param basis the time and its source for the reports, or the empty string
 /// @param doubt why the work may be late enough for a lower `share`, or the empty string
+/// @param leastShare what would be left at the latest possible time
 @NullMarked
-public record LatePenalty(Instant time, double days, double share, String basis, String doubt) {
-  public static final LatePenalty NONE = new LatePenalty(Instant.EPOCH, 0, 1, "", "");
+public record LatePenalty(
+    Instant time, double days, double share, String basis, String doubt, double leastShare) {
+  public static final LatePenalty NONE = new LatePenalty(Instant.EPOCH, 0, 1, "", "", 1);
 
   /// Such as `2 days late (2027-02-03 10:15:00 +01:00, commit 1a2b3c4d5): 80% of the points count`.
   public String describe() {

@@ -39,6 +39,8 @@ import org.yaml.snakeyaml.nodes.Tag;
 /// @param limits what a submission may take
 /// @param zone the time zone of `due`, which also applies to times in rosters and file names
 /// @param dateOrder how to read a date such as 3/2/2027 in a CSV file
+/// @param isOneTimeZone whether the local times in every student's zip are in `zone`
+/// @param accepted the grades that the instructor has checked, by the student's name
 public record Settings(
     Map<String, Double> points,
     Map<String, Double> weights,
@@ -51,7 +53,9 @@ public record Settings(
     String assignment,
     Limits limits,
     ZoneId zone,
-    DateOrder dateOrder) {
+    DateOrder dateOrder,
+    boolean isOneTimeZone,
+    Map<String, Double> accepted) {
   /// Whether the day or the month comes first in a numeric date.
   public enum DateOrder {
     UNKNOWN,
@@ -60,7 +64,16 @@ public record Settings(
   }
 
   private static final Set<String> KEYS =
-      Set.of("points", "weights", "partial", "due", "late", "classroom", "assignment", "limits");
+      Set.of(
+          "points",
+          "weights",
+          "partial",
+          "due",
+          "late",
+          "classroom",
+          "assignment",
+          "limits",
+          "accept");
 
   /// What holds without a file.
   public static final Settings USUAL = of(Map.of());
@@ -70,7 +83,8 @@ public record Settings(
   /// @throws IllegalArgumentException if it says what nobody understands
   public static Settings read(Path file) {
     try {
-      Object root = new Yaml(new Plain(file)).load(InstructorFile.read(file).text());
+      Object root =
+          new Yaml(new Plain(file)).load(InstructorFile.read(file, "save the file as UTF-8"));
       return of(root == null ? Map.of() : map(root, "the file"));
     } catch (YAMLException e) {
       throw new IllegalArgumentException(file + " isn't YAML: " + e.getMessage(), e);
@@ -111,7 +125,10 @@ public record Settings(
   private static Settings of(Map<String, Object> root) {
     only(root, KEYS, "");
     Map<String, Object> late = map(root.getOrDefault("late", Map.of()), "late");
-    only(late, Set.of("free-days", "percent-per-day", "days", "date-order"), "late.");
+    only(
+        late,
+        Set.of("free-days", "percent-per-day", "days", "date-order", "one-time-zone"),
+        "late.");
     Optional<ZonedDateTime> due = Optional.ofNullable(root.get("due")).map(Settings::time);
     Map<String, Object> limits = map(root.getOrDefault("limits", Map.of()), "limits");
     Limits usual = Limits.USUAL;
@@ -145,7 +162,16 @@ public record Settings(
             (int) number(limits, "disk-mb", usual.diskMb()),
             (int) Math.max(1, number(limits, "runs", usual.runs()))),
         due.map(ZonedDateTime::getZone).orElse(ZoneOffset.UTC),
-        dateOrder(String.valueOf(late.getOrDefault("date-order", ""))));
+        dateOrder(String.valueOf(late.getOrDefault("date-order", ""))),
+        flag(late, "one-time-zone"),
+        numbers(root, "accept"));
+  }
+
+  private static boolean flag(Map<String, Object> from, String key) {
+    if (from.getOrDefault(key, false) instanceof Boolean value) {
+      return value;
+    }
+    throw Refusal.of("%s must be true or false; it is %s", key, from.get(key));
   }
 
   private static DateOrder dateOrder(String value) {
@@ -184,7 +210,9 @@ public record Settings(
         assignment,
         limits,
         zone,
-        dateOrder);
+        dateOrder,
+        isOneTimeZone,
+        accepted);
   }
 
   private static void only(Map<String, ?> map, Set<String> keys, String where) {

@@ -49,6 +49,13 @@ public record WeekGrade(
         .toList();
   }
 
+  /// The points that it would lose if all its work were as late as its [#doubts] allow.
+  public double pointsInDoubt() {
+    return exercises.stream()
+        .mapToDouble(one -> points(one) - late.of(one).leastShare() * one.points())
+        .sum();
+  }
+
   /// The points that it could earn.
   public double pointsMax() {
     return exercises.stream().mapToDouble(ExerciseGrade::pointsMax).sum();

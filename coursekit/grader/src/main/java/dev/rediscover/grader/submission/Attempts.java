@@ -126,10 +126,10 @@ final class Attempts {
     }
     // A loose file carries the time of the download, so only an archive tells when it was written.
     Origin origin = archived.origin();
-    if (origin instanceof Origin.FileTimes(var all)) {
+    if (origin instanceof Origin.FileTimes(var all, boolean isLocal)) {
       var times = new TreeMap<>(all);
       times.keySet().removeAll(loose.files().keySet());
-      origin = new Origin.FileTimes(times);
+      origin = new Origin.FileTimes(times, isLocal);
     }
     var merged = new Sources(files, origin, notes);
     return Sources.newest(List.of(archived, merged), true, List.of());

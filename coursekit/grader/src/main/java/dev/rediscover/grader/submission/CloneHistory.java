@@ -42,6 +42,9 @@ public record CloneHistory(List<Commit> commits, Map<String, List<Commit>> unmer
   }
 
   private static final class Reader {
+    /// How far behind a clock may be before its dates say nothing about the deadline.
+    private static final long CLOCK_ERROR_SECONDS = 3600;
+
     private final GitObjects git;
     private final CourseModule module;
     private final Map<String, byte[]> blobs = new HashMap<>();
@@ -104,14 +107,15 @@ public record CloneHistory(List<Commit> commits, Map<String, List<Commit>> unmer
         earliest = Instant.EPOCH;
         doubt = "it is a shallow clone, which git fetch --unshallow completes";
       } else if (lastAncestor > committed) {
-        latest = Instant.MAX;
+        boolean isSlowClock = lastAncestor - committed <= CLOCK_ERROR_SECONDS;
+        latest = isSlowClock ? latest.plusSeconds(CLOCK_ERROR_SECONDS) : Instant.MAX;
         doubt = source + " is dated before a commit that it follows";
       }
       return new SubmissionTime(earliest, latest, source, earliest.equals(latest) ? "" : doubt);
     }
 
     /// A clone of the full course includes the course's own commits, which are not the student's
-    /// work. A course that is not a clone has none.
+    /// work. The grading image keeps the course's `.git` for this.
     private Set<String> courseCommits() throws IOException {
       Process list =
           GitProcess.in(module.root(), "--git-dir=.git", "rev-list", "--all")

@@ -48,8 +48,9 @@ final class Contents implements Closeable {
 
   /// A file that can be read.
   ///
+  /// @param isLocal whether the archive gives its time without a zone
   /// @param sum the check sum that a zip has for it; less than 0 if there is none
-  record Item(Instant time, long sum, Opener opener) {
+  record Item(Instant time, boolean isLocal, long sum, Opener opener) {
     /// Its first bytes. The size that a zip names may be a lie.
     byte[] beginning(int most) throws IOException {
       try (InputStream in = opener.open()) {
@@ -107,7 +108,7 @@ final class Contents implements Closeable {
         contents.walk(path);
       } else {
         FileTime time = Files.getLastModifiedTime(path);
-        contents.add(plain(place.getKey()), time, -1, () -> Files.newInputStream(path));
+        contents.add(plain(place.getKey()), time, false, -1, () -> Files.newInputStream(path));
       }
     }
     return contents;
@@ -118,7 +119,7 @@ final class Contents implements Closeable {
     var contents = new Contents();
     tree.forEach((path, opener) -> {
       if (Collections.disjoint(NO_SOURCES, Arrays.asList(path.split("/")))) {
-        contents.add(plain(path), FileTime.from(Instant.EPOCH), -1, opener);
+        contents.add(plain(path), FileTime.from(Instant.EPOCH), false, -1, opener);
       }
     });
     return contents;
@@ -163,7 +164,7 @@ final class Contents implements Closeable {
           public FileVisitResult visitFile(Path path, BasicFileAttributes attributes) {
             String name = plain(folder.relativize(path).toString());
             if (attributes.isRegularFile()) {
-              add(name, attributes.lastModifiedTime(), -1, () -> Files.newInputStream(path));
+              add(name, attributes.lastModifiedTime(), false, -1, () -> Files.newInputStream(path));
             } else if (attributes.isSymbolicLink() && Files.isDirectory(path)) {
               String shown = name.isEmpty() ? String.valueOf(folder.getFileName()) : name;
               link = link.or(() -> Optional.of(shown));
@@ -184,17 +185,27 @@ final class Contents implements Closeable {
       }
       if (!entry.isDirectory()
           && NO_SOURCES.stream().noneMatch(top -> name.startsWith(top + "/"))) {
-        add(name, time(entry, zone), entry.getCrc(), () -> open.getInputStream(entry));
+        add(
+            name,
+            time(entry, zone),
+            isLocal(entry),
+            entry.getCrc(),
+            () -> open.getInputStream(entry));
       }
     }
   }
 
-  /// Many archivers store only the local time, which Java reads in the zone of this machine.
-  private static FileTime time(ZipEntry entry, ZoneId zone) {
+  /// Many archivers store only the local time, without the extra field that has it in UTC.
+  private static boolean isLocal(ZipEntry entry) {
     var extraFields = new ZipEntry("");
     extraFields.setExtra(entry.getExtra());
+    return extraFields.getLastModifiedTime() == null;
+  }
+
+  /// Java reads a local time in the zone of this machine.
+  private static FileTime time(ZipEntry entry, ZoneId zone) {
     FileTime time = entry.getLastModifiedTime();
-    if (time == null || extraFields.getLastModifiedTime() != null) {
+    if (time == null || !isLocal(entry)) {
       return time;
     }
     return FileTime.from(
@@ -217,9 +228,10 @@ final class Contents implements Closeable {
     }
   }
 
-  private void add(String name, FileTime time, long sum, Opener opener) {
+  private void add(String name, FileTime time, boolean isLocal, long sum, Opener opener) {
     requireRoom(files.size());
-    files.put(name, new Item(time == null ? Instant.EPOCH : time.toInstant(), sum, opener));
+    files.put(
+        name, new Item(time == null ? Instant.EPOCH : time.toInstant(), isLocal, sum, opener));
   }
 
   private static String plain(String path) {

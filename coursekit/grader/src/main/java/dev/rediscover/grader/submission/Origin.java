@@ -10,13 +10,15 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public sealed interface Origin {
   /// No evidence.
-  Origin NONE = new FileTimes(Map.of());
+  Origin NONE = new FileTimes(Map.of(), false);
 
   /// A clone, whose files have the time of the download.
   record Clone(GitObjects git) implements Origin {}
 
   /// A folder or zip. A file that was uploaded by itself has no time.
-  record FileTimes(Map<String, Instant> times) implements Origin {}
+  ///
+  /// @param isLocal see [SubmissionTime#isLocal]
+  record FileTimes(Map<String, Instant> times, boolean isLocal) implements Origin {}
 
   /// An attempt, with the time that the learning management system recorded.
   record Uploaded(Instant time) implements Origin {}

@@ -73,7 +73,8 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
     Instant handedIn() {
       return switch (origin) {
         case Origin.Uploaded(Instant time) -> time;
-        case Origin.FileTimes(var times) when !times.isEmpty() -> Collections.max(times.values());
+        case Origin.FileTimes(var times, _) when !times.isEmpty() ->
+            Collections.max(times.values());
         default -> Instant.EPOCH;
       };
     }
@@ -261,7 +262,7 @@ public record Submission(String name, Path place, List<Upload> uploads, ZoneId z
     var times = new TreeMap<String, Instant>();
     items.forEach((path, item) -> times.put(path, item.time()));
     times.values().removeIf(time -> time.isBefore(OLDEST_FILE_TIME));
-    return new Origin.FileTimes(times);
+    return new Origin.FileTimes(times, items.values().stream().anyMatch(Item::isLocal));
   }
 
   private Sources read(Contents contents, CourseModule module) throws IOException {

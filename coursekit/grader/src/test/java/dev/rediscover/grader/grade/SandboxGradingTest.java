@@ -193,6 +193,31 @@ class SandboxGradingTest {
     assertThat(folder.resolve("tools/lib/changed")).doesNotExist();
   }
 
+  /// The stand-ins have the versions of Ubuntu 24.04.
+  @Test
+  void oldToolchain_holdsTheRowBack_untilItIsReplaced() throws Exception {
+    String lock = "lock file version `4` was found, but this version of Cargo does not";
+    program("tools/bin/cargo", toolchain("cargo 1.75.0", lock));
+    program("tools/bin/node", toolchain("v18.19.1", "SyntaxError: Invalid regular expression"));
+    submitScript("rust", "build = cargo build\nrun = target/server", "");
+    submitScript("node", "build = node --check main.mjs\nrun = node main.mjs", "");
+    Path export = folder.resolve("report/gradebook-blackboard.csv");
+
+    assertThat(grade("p1.1", "--allow-no-sandbox")).as(() -> output).isEqualTo(1);
+    assertThat(export).content().doesNotContain("rust", "node");
+    assertThat(folder.resolve("report/index.html"))
+        .content()
+        .contains("toolchain is too old", "Node.js 18.19");
+
+    program("tools/bin/node", toolchain("v24.1.0", "SyntaxError: Unexpected token"));
+    grade("p1.1", "--allow-no-sandbox");
+    assertThat(export).content().contains("\"node\",\"0\"");
+  }
+
+  private static String toolchain(String version, String error) {
+    return "case $1 in *version) echo '" + version + "' ;; *) echo '" + error + "'; exit 1 ;; esac";
+  }
+
   @Test
   void rosterAmongTheLibraries_isRefused() throws Exception {
     assumeNamespacesAndRedis();

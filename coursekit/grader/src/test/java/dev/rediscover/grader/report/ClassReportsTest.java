@@ -88,6 +88,7 @@ class ClassReportsTest {
                 roster,
                 uncounted(roster),
                 Map.of(),
+                Map.of(),
                 List.of(),
                 List.of(),
                 List.of(),
@@ -107,7 +108,7 @@ class ClassReportsTest {
   }
 
   private void gradeWithADoubt(String submission) {
-    var penalty = new LatePenalty(Instant.EPOCH, 0, 1, "", "graded code is not committed");
+    var penalty = new LatePenalty(Instant.EPOCH, 0, 1, "", "graded code is not committed", 0);
     var late = new Penalties(Map.of("1.1", penalty), List.of());
     var week = new WeekGrade("week01", 1, List.of(exercise("1.1", 20, 20)), "", List.of(), late);
     grades.add(new Grades(submission, List.of(week)));

@@ -48,7 +48,7 @@ class ReportsTest {
                 0),
             ExerciseGrade.of("1.2", 2, List.of(result("full", Verdict.TIMED_OUT, "=1+1")), 0));
     Instant time = Instant.parse("2027-02-01T10:00:00.5Z");
-    var late = new LatePenalty(time, 1, share, "roster", "");
+    var late = new LatePenalty(time, 1, share, "roster", "", share);
     var week =
         new WeekGrade(
             "week01-toy",
@@ -191,12 +191,13 @@ class ReportsTest {
             List.of(),
             "it's <odd>",
             List.of(),
-            new Penalties(Map.of("1.0", new LatePenalty(time, 0, 1, "", "")), List.of()));
+            new Penalties(Map.of("1.0", new LatePenalty(time, 0, 1, "", "", 1)), List.of()));
     var all = List.of(ann(1), new Grades("ben", List.of(odd)));
     var submissions = all.stream().map(one -> new Submission(one.submission(), folder)).toList();
     var none =
         new ClassFindings(
             Roster.of(submissions),
+            Map.of(),
             Map.of(),
             Map.of(),
             List.of(),

@@ -8,15 +8,19 @@ import dev.rediscover.grader.course.CourseModule;
 import dev.rediscover.grader.course.Repository;
 import dev.rediscover.grader.score.Settings;
 import dev.rediscover.grader.submission.Submission;
+import dev.rediscover.grader.submission.Upload;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A name in a CSV file is read correctly, or the instructor is told why it was not.
 class CodePagesTest {
@@ -57,43 +61,51 @@ class CodePagesTest {
   @ParameterizedTest
   @CsvSource({
     "windows-1252, Jürgen Müller",
-    "windows-1252, Zoé\u00a0O’Neil",
     "windows-1252, Jane\u00a0Doe",
-    "windows-1251, Анна Смирнова"
-  })
-  void detectedCodePage_matches(String encoding, String name) throws IOException {
-    assertThat(roster("", name, encoding).students())
-        .extracting(Student::submissionName)
-        .containsExactly("Al Roe", name);
-  }
-
-  /// The gradebook holds back an unlisted submission, and every row that has none.
-  @ParameterizedTest
-  @CsvSource({
+    "windows-1251, Анна Смирнова",
     "windows-1254, Ayşe Yılmaz",
-    "windows-1250, Jiří Dvořák",
     "x-MacRoman, Jürgen Müller",
     "GBK, 王伟"
   })
-  void misreadName_isUnmatchedAndExplained(String encoding, String name) throws IOException {
-    Roster roster = roster("", name, encoding);
-    assertThat(roster.students())
-        .filteredOn(Student::isUnlisted)
-        .extracting(Student::submissionName)
-        .containsExactly(name);
-    assertThat(roster.warnings())
-        .singleElement()
-        .asString()
-        .startsWith("list.csv was read as ")
-        .contains("save it as CSV UTF-8");
+  void rosterInACodePage_isRefused(String encoding, String name) {
+    assertThatThrownBy(() -> roster("", name, encoding))
+        .hasMessageContainingAll("list.csv: line 3 is not UTF-8", "CSV UTF-8");
+  }
+
+  /// As GB18030, the degree sign and the three bytes after it are one character.
+  @Test
+  void extensionsInACodePage_areRefused() throws IOException {
+    Path file = write("name,note,extension\r\nAl Roe,certificat n°1,5 days\r\n", "windows-1252");
+    Roster roster = Roster.of(submittedBy("Jane Doe"));
+    assertThatThrownBy(() -> Extensions.read(file, roster, Settings.USUAL, COURSE, COURSE))
+        .hasMessageContainingAll("list.csv: line 2 is not UTF-8", "CSV UTF-8");
+  }
+
+  /// The file is valid UTF-8, but an earlier conversion has damaged the name.
+  @ParameterizedTest
+  @ValueSource(strings = {"Ay?e Y?lmaz", "Ay\uFFFDe Y\uFFFDlmaz", "AyÅŸe YÄ±lmaz", "??"})
+  void garbledName_isBlamedOnTheEncoding(String garbled) throws IOException {
+    String name = "Ayşe Yılmaz";
+    Path list = write("Name,Days late\nAl Roe,0\n" + garbled + ",0\n", "UTF-8");
+    assertThat(Roster.read(list, submittedBy(name)).warnings())
+        .anySatisfy(warning -> assertThat(warning).contains("line 3", "wrong encoding"));
+    Roster unlisted = Roster.of(submittedBy(name));
+    assertThatThrownBy(() -> Extensions.read(list, unlisted, Settings.USUAL, COURSE, COURSE))
+        .hasMessageContainingAll("line 3", "wrong encoding");
+
+    var sender = new Upload.Sender(Upload.Platform.MOODLE, name, "12", false);
+    var upload = new Upload(sender, folder, "", 0, Optional.empty());
+    var moodle = List.of(new Submission(name + "_12", folder, List.of(upload), ZoneOffset.UTC));
+    Path sheet = write("Identifier,Full name\nParticipant 12," + garbled + "\n", "UTF-8");
+    assertThatThrownBy(() -> Roster.read(sheet, moodle))
+        .hasMessageContainingAll("list.csv", "wrong encoding", "CSV UTF-8")
+        .hasMessageNotContaining("group");
   }
 
   @Test
-  void misreadName_inExtensionsWithoutARoster_isRefused() throws IOException {
-    Path file = write("Name;Days late\r\nAyşe Yılmaz;0\r\n", "windows-1254");
-    Roster roster = Roster.of(submittedBy("Ayşe Yılmaz"));
-    assertThatThrownBy(() -> Extensions.read(file, roster, Settings.USUAL, COURSE, COURSE))
-        .hasMessageContainingAll("line 2", "matches no student", "save it as CSV UTF-8");
+  void garbledName_thatMatchesById_needsNoWarning() throws IOException {
+    Path list = write("Name,ID\nAy?e Y?lmaz,7\n", "UTF-8");
+    assertThat(Roster.read(list, List.of(new Submission("7", folder))).warnings()).isEmpty();
   }
 
   @Test

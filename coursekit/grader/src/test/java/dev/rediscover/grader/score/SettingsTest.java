@@ -69,7 +69,7 @@ class SettingsTest {
   @Test
   void read_whatNobodyUnderstands_saysWhatThereIs() {
     assertThatThrownBy(() -> read("point: {1.1: 2}"))
-        .hasMessageContaining("there is no point; there are assignment, classroom, due,");
+        .hasMessageContaining("there is no point; there are accept, assignment, classroom, due,");
     assertThatThrownBy(() -> read("partial: half"))
         .hasMessageContaining("partial must be a number, 0 or more; it is half");
     assertThatThrownBy(() -> read("due: tomorrow")).hasMessageContaining("a time with its zone");

@@ -1,6 +1,7 @@
 package dev.rediscover.grader.submission;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.grader.course.Course;
 import dev.rediscover.grader.course.CourseModule;
@@ -69,11 +70,10 @@ class EncodingsTest {
   }
 
   @Test
-  void gradingFileInWindows1252_keepsItsNames() throws IOException {
-    String text = "assignment: Übung\r\nlate:\r\n  days:\r\n    Jürgen: 2\r\n";
-    Path file = folder.resolve("grading.yaml");
-    Settings settings = Settings.read(Files.writeString(file, text, Charset.forName("cp1252")));
-    assertThat(settings.assignment()).isEqualTo("Übung");
-    assertThat(settings.lateDays()).containsEntry("Jürgen", 2.0);
+  void gradingFileInWindows1252_isRefused() throws IOException {
+    String text = "late:\r\n  # certificat n°1\r\n  percent-per-day: 10\r\n";
+    Path file = Files.writeString(folder.resolve("grading.yaml"), text, Charset.forName("cp1252"));
+    assertThatThrownBy(() -> Settings.read(file))
+        .hasMessageContainingAll("grading.yaml: line 2 is not UTF-8", "save the file as UTF-8");
   }
 }

@@ -124,7 +124,7 @@ class HeldRowsTest {
             - 1 with an unmerged branch: Una
               Run git merge -s ours BRANCH in the clone to count it, or delete it.
             - 3 possibly later than graded: Abe; Nat; Cal
-              Set late: days: in the grading file, or the roster's submitted column.
+              Set accept: or late: days: in the grading file, or add a submitted column.
             - 1 graded in the LMS: Lee
               That grade stays. To replace it, clear its cell in the roster.\
             """);

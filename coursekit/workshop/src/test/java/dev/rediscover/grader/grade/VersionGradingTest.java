@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rediscover.grader.course.Course;
 import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.GitObjects;
 import dev.rediscover.grader.course.Repository;
 import dev.rediscover.grader.course.StarterTree;
 import dev.rediscover.grader.course.Texts;
@@ -18,6 +19,7 @@ import dev.rediscover.grader.score.LatePenalty;
 import dev.rediscover.grader.score.Penalties;
 import dev.rediscover.grader.score.Settings;
 import dev.rediscover.grader.score.WeekGrade;
+import dev.rediscover.grader.submission.CloneHistory;
 import dev.rediscover.grader.submission.Submission;
 import dev.rediscover.lessons.io.TemporaryFiles;
 import dev.rediscover.tools.worker.TestResult;
@@ -27,6 +29,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -294,6 +297,54 @@ class VersionGradingTest {
     assertUnknown("in", "is dated before a commit that it follows");
   }
 
+  @ParameterizedTest
+  @CsvSource({"-3, 0", "-0.001, 1"})
+  void clockThatIsTwoMinutesSlow_isADoubtOnlyAtTheDeadline(double day, int doubts)
+      throws IOException {
+    clone.commit(day);
+    solve("Ring", "5.5", 9);
+    clone.commit(day - 2.0 / (24 * 60));
+    WeekGrade grade = grade("in");
+    assertThat(grade.points()).isEqualTo(10);
+    assertThat(grade.doubts()).hasSize(doubts);
+  }
+
+  /// The deadline is in Berlin, and 03:59 is four hours before it in Tokyo.
+  @ParameterizedTest
+  @CsvSource({
+    "2020-02-02T03:59, '', 10, 1",
+    "2020-02-01T20:00, '', 10, 1",
+    "2020-02-01T10:58, '', 10, 0",
+    "2020-02-03T20:00, '', 8, 1",
+    "2020-02-02T03:59, 'free-days: 1', 10, 0",
+    "2020-02-02T03:59, 'one-time-zone: true', 9, 0",
+    "2020-02-01T20:00, 'one-time-zone: true', 10, 0"
+  })
+  void zipWithLocalTimes_isADoubtIfItsZoneCouldCostPoints(
+      LocalDateTime saved, String setting, double points, int doubts) throws IOException {
+    policy = "due: 2020-02-01T23:59:00+01:00\nlate: {percent-per-day: 10, " + setting + "}";
+    solve("Ring", "5.5", 0);
+    var entry = new ZipEntry("Ring.java");
+    entry.setTimeLocal(saved);
+    zipRing(folder.resolve("zips/ann.zip"), entry);
+    WeekGrade grade = grade("zips");
+    assertThat(grade.points()).isEqualTo(points);
+    assertThat(grade.doubts()).hasSize(doubts).allMatch(doubt -> doubt.contains("time zone"));
+  }
+
+  @Test
+  void commitsOfTheCourse_areNotTheStudents() throws Exception {
+    clone.commit(-9);
+    clone.git(0, "clone", ".", "../../course");
+    solve("Ring", "5.5", 9);
+    String own = clone.commit(-1);
+    Path course = folder.resolve("course");
+    var module = new CourseModule(course, MODULE.name(), 5, 6, List.of());
+    assertThat(CloneHistory.read(new GitObjects(work.resolve(".git")), module).commits())
+        .map(commit -> commit.time().source())
+        .containsExactly(own);
+  }
+
   @Test
   void unmergedBranch_isListedOnlyIfItHasGradedCode() throws IOException {
     clone.commit(-9);
@@ -398,9 +449,13 @@ class VersionGradingTest {
   }
 
   private void zipRing(Path zip, int day) throws IOException {
+    zipRing(zip, new ZipEntry("Ring.java").setLastModifiedTime(FileTime.from(day(day))));
+  }
+
+  private void zipRing(Path zip, ZipEntry entry) throws IOException {
     Files.createDirectories(zip.getParent());
     try (var out = new ZipOutputStream(Files.newOutputStream(zip))) {
-      out.putNextEntry(new ZipEntry("Ring.java").setLastModifiedTime(FileTime.from(day(day))));
+      out.putNextEntry(entry);
       out.write(Texts.read(file("Ring")).getBytes(StandardCharsets.UTF_8));
     }
   }
