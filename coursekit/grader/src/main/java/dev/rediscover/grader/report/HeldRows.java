@@ -91,7 +91,7 @@ final class HeldRows {
             : "  " + kind.advice);
   }
 
-  /// The entries of the grading file that release the rows, with names in quotes as YAML reads them.
+  /// The entries of the grading file that release the rows. A JSON string is valid YAML.
   private String acceptance() {
     var text = new StringBuilder("accept:\n");
     for (GradebookRow row : acceptable) {
