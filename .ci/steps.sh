@@ -174,7 +174,7 @@ step instructor-tools grading
   in_checkout
   tests {Autograder,Cheating,DebuggingHabits,EndlessLoop,MachineFailure,Court,GermanGrader,Orphans}Test
   tests Sandbox{,Grading}Test
-  tests {Class,ClassPoints,Project,Week}GradingTest HeldRowsTest
+  tests {Class,ClassPoints,Project,Week}GradingTest {Accepted,Held}RowsTest GradingImageTest
   tests {DecompiledReference,ReferenceSimilarity,DesignLabs,Prove,RediscoverStages}Test
 
 # A handout has the book and about half of the manual.
