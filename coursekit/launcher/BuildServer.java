@@ -72,9 +72,7 @@ public final class BuildServer {
   private boolean buildIfOld() throws IOException, InterruptedException {
     if (Files.exists(root.resolve("coursekit/handout.properties"))
         && !Files.exists(root.resolve("final/pom.xml"))) {
-      System.err.println(
-          "The finished server is not part of this repository, because it contains the solutions.");
-      System.err.println("Where a lesson needs a server, use redis-server.");
+      System.err.println("The finished server contains solutions, so it arrives with week 8.");
       return false;
     }
     if (!isOld()) {

@@ -5,26 +5,27 @@ import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.lessons.question.HuntLoader;
 import dev.rediscover.lessons.question.HuntPack;
 import dev.rediscover.lessons.question.Prediction;
-import java.io.IOException;
-import java.io.InputStream;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 @Exercise("4.21")
 class ReplicationPredictionsTest {
   /// Runs a check of this class on the compiled reference. An answer that was computed before
-  /// exercise 4.8 existed calls code that is now part of it, and must still pass.
+  /// exercise 4.8 existed calls code that is now part of it, and must still pass. A handout
+  /// may lack the reference, and the check then runs on the learner's code.
   private static void onReference(String check) {
     Class<?> tests = ReplicationPredictionsTest.class;
-    try (InputStream pack = HuntPack.class.getResourceAsStream(HuntPack.resource(3))) {
-      var loader = new HuntLoader(HuntPack.read(pack).right(), tests.getClassLoader());
+    Map<String, byte[]> reference = HuntPack.ofModule(3).map(HuntPack::right).orElse(Map.of());
+    try {
+      var loader = new HuntLoader(reference, tests.getClassLoader());
       Method method = loader.loadClass(tests.getName()).getDeclaredMethod(check);
       method.setAccessible(true);
       method.invoke(null);
     } catch (InvocationTargetException e) {
       throw Unchecked.rethrown(e.getCause());
-    } catch (IOException | ReflectiveOperationException e) {
+    } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }
   }

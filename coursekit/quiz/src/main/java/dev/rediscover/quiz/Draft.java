@@ -23,6 +23,7 @@ final class Draft {
   private final List<String> steps = new ArrayList<>();
   private final List<Long> labels = new ArrayList<>();
   private boolean isFair = true;
+  private Optional<Question> reused = Optional.empty();
 
   Draft(Random random) {
     this.random = random;
@@ -92,9 +93,17 @@ final class Draft {
     isFair &= condition;
   }
 
+  /// Takes a finished question instead of drawing one.
+  void reuse(Question question) {
+    reused = Optional.of(question);
+  }
+
   /// The question, unless it is unfair or tests nothing, because its answer is empty or the
   /// misconception would reach it too.
   Optional<Question> done(Form form) {
+    if (reused.isPresent()) {
+      return reused;
+    }
     String text = String.join("\n", lines) + "\n" + form.instruction();
     return Optional.of(new Question(text, steps, form.print(answer), form.print(mistaken), labels))
         .filter(drawn -> isFair && !answer.isEmpty() && !drawn.answer().equals(drawn.mistaken()));

@@ -1,5 +1,6 @@
 package dev.rediscover.quiz;
 
+import java.io.Serializable;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// The form of an answer: how a question asks for it, and how a typed answer is read.
 @NullMarked
-sealed interface Form {
+sealed interface Form extends Serializable {
   /// The label of an item, such as `1.`, `(1)`, `1st` or `case 1:`.
   Pattern LABEL =
       Pattern.compile("(\\d+)(?:\\.(?!\\d)|\\)|st|nd|rd|th| *(?::|=|->|\u2192))(?=.*\\w)");

@@ -1,5 +1,6 @@
 package dev.rediscover.quiz;
 
+import java.io.Serializable;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -10,5 +11,5 @@ import org.jspecify.annotations.NullMarked;
 /// @param mistaken the result under the generator's misconception
 /// @param labels the numbers with which the steps label the answer's items, if they do
 @NullMarked
-record Question(
-    String text, List<String> steps, String answer, String mistaken, List<Long> labels) {}
+record Question(String text, List<String> steps, String answer, String mistaken, List<Long> labels)
+    implements Serializable {}

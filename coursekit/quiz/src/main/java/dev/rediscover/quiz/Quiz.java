@@ -24,9 +24,15 @@ final class Quiz {
   public static void main(String[] args) throws IOException {
     long seed = Long.parseLong(args[2]);
     Stream<Integer> weeks = Stream.of(args[1].replace("week", "").split(" ")).map(Integer::valueOf);
-    List<Generator> generators = weeks.map(Generator::ofWeek).flatMap(List::stream).toList();
+    Path root = Path.of(System.getProperty("course.root"));
+    List<Generator> generators =
+        weeks
+            .map(week -> QuestionBank.read(root, week).orElseGet(() -> Generator.ofWeek(week)))
+            .flatMap(List::stream)
+            .toList();
     if (args.length == 3) {
-      System.exit(ask(generators, seed, args[0] + " quiz " + args[1] + " --seed " + seed) ? 0 : 1);
+      String command = args[0] + " quiz " + args[1] + " --seed " + seed;
+      System.exit(ask(root, generators, seed, command) ? 0 : 1);
     }
     Sheets sheets = Sheets.draw(generators, seed, Integer.parseInt(args[3]));
     try {
@@ -40,7 +46,7 @@ final class Quiz {
     System.out.println(Sheets.CHECK);
   }
 
-  private static boolean ask(List<Generator> generators, long seed, String command)
+  private static boolean ask(Path root, List<Generator> generators, long seed, String command)
       throws IOException {
     System.out.println("Seed " + seed + ". Work each question out on paper.");
     // The hook also runs after Ctrl-C.
@@ -48,7 +54,6 @@ final class Quiz {
     Runtime.getRuntime().addShutdownHook(new Thread(farewell));
     Charset charset = Charset.forName(System.getProperty("stdin.encoding"), UTF_8);
     var in = new BufferedReader(new InputStreamReader(System.in, charset));
-    Path root = Path.of(System.getProperty("course.root"));
     boolean pauses = Stream.ofNullable(System.console()).anyMatch(Console::isTerminal);
     boolean isComplete = new Terminal(root, in, System.out, pauses).ask(generators, seed);
     if (!isComplete) {

@@ -50,7 +50,7 @@ final class AuthorCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    context.requireReference("author");
+    context.requireFullCourse("author");
     command().usage(command().getErr());
     return CommandLine.ExitCode.USAGE;
   }
@@ -83,7 +83,7 @@ final class AuthorCommand implements Callable<Integer> {
               arity = "1..*",
               description = "Put -- before it if a word begins with a hyphen.")
           List<String> answer) {
-    context.requireReference("author prediction");
+    context.requireFullCourse("author prediction");
     Prediction.main(new String[] {exercise, String.join(" ", answer)});
   }
 

@@ -48,7 +48,7 @@ final class BlameCommand implements Callable<Integer> {
         options.put("test", word);
       } else if (word.equals("final")) {
         if (HandoutLayout.lacksServer(catalog.root())) {
-          throw new UsageError("The finished server is not part of this repository.");
+          throw new UsageError(HandoutLayout.NO_SERVER);
         }
         module = catalog.root().resolve(word);
       } else {

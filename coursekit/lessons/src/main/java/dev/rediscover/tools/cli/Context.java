@@ -1,5 +1,6 @@
 package dev.rediscover.tools.cli;
 
+import dev.rediscover.lessons.course.HandoutLayout;
 import dev.rediscover.lessons.progress.StateFile;
 import java.nio.file.Path;
 import java.util.Map;
@@ -39,11 +40,17 @@ record Context(Catalog catalog, Map<String, String> defaults) {
 
   /// Refuses a command that needs the source of the reference solutions.
   void requireReference(String command) {
-    if (catalog.isHandout()) {
+    if (HandoutLayout.lacksSource(catalog.root())) {
       throw new UsageError(
-          "This repository has no source of the reference solution, so "
-              + command
-              + " is not available.");
+          command + " needs the source of the reference solutions.",
+          "It arrives with the class's last release.");
+    }
+  }
+
+  /// Refuses a command of the instructor or the author in a handout.
+  void requireFullCourse(String command) {
+    if (catalog.isHandout()) {
+      throw new UsageError("This is a class's repository, so " + command + " is not available.");
     }
   }
 

@@ -2,6 +2,7 @@ package dev.rediscover.tools.cli;
 
 import dev.rediscover.lessons.course.CourseCommand;
 import dev.rediscover.lessons.course.ExerciseId;
+import dev.rediscover.lessons.course.HandoutLayout;
 import dev.rediscover.lessons.project.ProjectServer;
 import dev.rediscover.tools.desk.Compare;
 import dev.rediscover.tools.desk.Reset;
@@ -53,7 +54,7 @@ final class DeskCommands {
             "The reference is written in Java, so it cannot replace your server.",
             "To continue in Java: " + CourseCommand.of("language", ProjectServer.JAVA));
       }
-      if (catalog.isHandout()) {
+      if (HandoutLayout.lacksSource(catalog.root())) {
         throw new UsageError(why, "Use git to go back to an earlier commit.");
       }
       if (!id.matches("p[2-8]")) {

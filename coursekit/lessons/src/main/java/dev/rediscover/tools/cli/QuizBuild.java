@@ -1,5 +1,6 @@
 package dev.rediscover.tools.cli;
 
+import dev.rediscover.lessons.course.HandoutLayout;
 import dev.rediscover.lessons.io.Fingerprint;
 import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.tools.source.MemoryCompiler;
@@ -22,15 +23,24 @@ import org.jspecify.annotations.NullMarked;
 final class QuizBuild {
   private QuizBuild() {}
 
-  /// Builds the quiz and the reference that it runs, and returns their class path.
+  /// Builds the quiz and the reference that it runs, and returns their class path. A week whose
+  /// reference a handout lacks has stored questions instead.
   static List<Path> classPath(Context context, SortedSet<Integer> weeks) throws IOException {
     Catalog catalog = context.catalog();
     Map<String, String> options = context.options();
     options.replaceAll((name, value) -> LayerOptions.isLayer(name) ? "solution" : value);
     var build = new Build(catalog, options);
-    Path reference = catalog.reference(catalog.moduleOfWeek(weeks.last()));
-    var classPath = new ArrayList<>(List.of(reference.resolve("target/classes")));
-    classPath.addAll(build.record(reference, false).runtimeLibraries());
+    var classPath = new ArrayList<Path>();
+    weeks.reversed().stream()
+        .map(catalog::moduleOfWeek)
+        .filter(module -> !HandoutLayout.lacksReference(catalog.root(), module))
+        .findFirst()
+        .map(catalog::reference)
+        .ifPresent(reference -> {
+          classPath.add(reference.resolve("target/classes"));
+          classPath.addAll(build.record(reference, false).runtimeLibraries());
+        });
+    classPath.add(JavaCommand.locationOf(NullMarked.class));
     // The printed sheets need Commons Text, which needs Commons Lang.
     classPath.add(JavaCommand.locationOf(StringEscapeUtils.class));
     classPath.add(JavaCommand.locationOf(StringUtils.class));

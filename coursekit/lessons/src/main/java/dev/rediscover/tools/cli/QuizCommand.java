@@ -1,6 +1,7 @@
 package dev.rediscover.tools.cli;
 
 import dev.rediscover.lessons.course.CourseCommand;
+import dev.rediscover.lessons.course.HandoutLayout;
 import dev.rediscover.lessons.io.Unchecked;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -73,11 +74,10 @@ final class QuizCommand implements Callable<Integer> {
     }
     int week = Catalog.weekIn(word);
     Catalog catalog = context.catalog();
-    if (!Files.exists(catalog.reference(catalog.moduleOfWeek(week)).resolve("pom.xml"))) {
+    Path module = catalog.moduleOfWeek(week);
+    if (sheets != null && HandoutLayout.lacksReference(catalog.root(), module)) {
       throw new UsageError(
-          "The quiz of week "
-              + week
-              + " needs its reference solution, which is not included here.");
+          "Sheets for week " + week + " need its reference, so print them in the full course.");
     }
     return week;
   }

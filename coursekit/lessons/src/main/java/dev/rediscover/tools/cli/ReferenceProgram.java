@@ -23,7 +23,7 @@ record ReferenceProgram(Context context, CommandLine command, String module) {
   /// @throws UsageError in a handout, or if the learner's layers replace the reference
   Build build() {
     String name = command.getCommandSpec().qualifiedName().split(" ", 2)[1];
-    context.requireReference(name);
+    context.requireFullCourse(name);
     if (!LayerOptions.flags(context.options()).isEmpty()) {
       throw new UsageError(
           name + " needs the reference solutions: remove the layers from .mvn/maven.config.");

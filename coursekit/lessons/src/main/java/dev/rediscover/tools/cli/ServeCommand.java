@@ -1,5 +1,7 @@
 package dev.rediscover.tools.cli;
 
+import dev.rediscover.lessons.course.CourseCommand;
+import dev.rediscover.lessons.course.HandoutLayout;
 import dev.rediscover.lessons.io.Unchecked;
 import dev.rediscover.tools.finale.Finale;
 import dev.rediscover.tools.finale.FinaleOptions;
@@ -52,6 +54,11 @@ final class ServeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    if (HandoutLayout.lacksServer(context.catalog().root())) {
+      throw new UsageError(
+          HandoutLayout.NO_SERVER,
+          "Until then, the labs run your code: " + CourseCommand.of("lab"));
+    }
     try {
       if (flags.contains(FinaleOptions.FLAG)) {
         return runFinale();
@@ -108,6 +115,7 @@ final class ServeCommand implements Callable<Integer> {
     do {
       mine = build.exclusively(() -> Unchecked.get(compile));
     } while (incompatible.addAll(mine.incompatible(check)));
+    mine.requireCodeFor(flags);
     return mine;
   }
 

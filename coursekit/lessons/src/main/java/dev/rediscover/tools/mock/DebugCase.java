@@ -28,7 +28,7 @@ public record DebugCase(
 
   public static List<DebugCase> read(Path root) {
     if (!Files.exists(root.resolve(FILE))) {
-      throw new DeskError("Debugging rounds need the project's reference, which a handout lacks.");
+      throw new DeskError("Debugging rounds arrive with the class's last release.");
     }
     return Stream.of(Place.read(root.resolve(FILE)).split("\\R+case: "))
         .skip(1)

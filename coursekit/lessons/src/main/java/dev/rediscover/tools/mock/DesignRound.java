@@ -18,7 +18,7 @@ final class DesignRound {
 
   private DesignRound() {}
 
-  /// The rounds of all designs. A handout has none.
+  /// The rounds of all designs. A handout has none before its last release.
   static List<Round> read(Path root) {
     return DesignTrack.pages(root).stream()
         .map(page -> parse(DesignTrack.idOf(page), LessonPage.read(page)))

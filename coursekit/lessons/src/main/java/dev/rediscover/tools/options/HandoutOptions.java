@@ -22,10 +22,11 @@ public final class HandoutOptions {
 
   @Option(
       names = "--references",
-      paramLabel = "all|needed",
+      paramLabel = "needed|all|source",
       description =
-          "The compiled references to include. A new handout gets those that its weeks need;"
-              + " all adds the server and every week's.")
+          "The reference solutions to include. A new handout gets those that its weeks need,"
+              + " all adds every week's in compiled form, and source is the last release, which"
+              + " adds everything.")
   public String references = "";
 
   /// The given cohort, or else the clone's.

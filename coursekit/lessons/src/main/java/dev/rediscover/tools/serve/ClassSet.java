@@ -55,11 +55,11 @@ public final class ClassSet {
   }
 
   /// The reference of a week's module, from the bug hunts' archive. Unlike the reference's own
-  /// module, that archive needs no build and is in every handout.
+  /// module, that archive needs no build. The set is empty if a handout lacks the reference.
   static ClassSet referenceOf(Path module) {
     int week = Integer.parseInt(String.valueOf(module.getFileName()).replaceAll("\\D", ""));
     var classes = new ClassSet();
-    HuntPack.with(week + ".31").right().values().forEach(classes::add);
+    HuntPack.ofModule(week).ifPresent(pack -> pack.right().values().forEach(classes::add));
     return classes;
   }
 

@@ -17,6 +17,8 @@ enum ExerciseState {
   UNTESTED,
   /// The current code has failed a test, so the reference runs.
   FAILED,
+  /// The current code has failed a test, but runs because a handout lacks the reference.
+  IRREPLACEABLE,
   /// The code passes its tests but fails those of its [Mixture], so the reference runs.
   INCOMPATIBLE;
 

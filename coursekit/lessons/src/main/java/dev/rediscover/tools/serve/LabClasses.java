@@ -1,6 +1,7 @@
 package dev.rediscover.tools.serve;
 
 import dev.rediscover.lessons.course.ExerciseId;
+import dev.rediscover.lessons.course.HandoutLayout;
 import dev.rediscover.lessons.course.SourcePaths;
 import dev.rediscover.lessons.progress.ExerciseSources;
 import dev.rediscover.tools.workspace.Workspace;
@@ -22,7 +23,8 @@ import org.jspecify.annotations.NullMarked;
 ///
 /// A [DesignedClass] is the learner's once its first exercise is started. The events of its
 /// exercises that are not started then do nothing. Nor can the reference stand in for an exercise
-/// that extends the learner's own methods.
+/// that extends the learner's own methods. A handout may lack the reference, and the placeholders
+/// then stay.
 @NullMarked
 public final class LabClasses {
   private final ClassSet completed = new ClassSet();
@@ -34,6 +36,9 @@ public final class LabClasses {
 
   /// The exercises that are not started, and that extend one that is.
   private final Set<String> extensions = new HashSet<>();
+
+  /// The exercises whose reference a handout lacks.
+  private final Set<String> withheld = new HashSet<>();
 
   private final List<DesignedClass> designed = new ArrayList<>();
 
@@ -58,8 +63,9 @@ public final class LabClasses {
   }
 
   private void complete(Path root, Path week, ClassSet mine) throws IOException {
+    boolean isAlone = HandoutLayout.lacksReference(root, week);
     ClassSet reference = ClassSet.referenceOf(week);
-    StarterMethods starter = StarterMethods.read(root, week, reference);
+    StarterMethods starter = StarterMethods.read(root, week, isAlone ? mine : reference);
     exercises.putAll(starter.exercises());
     ExerciseSources code = ExerciseSources.of(week);
     Set<String> ids = Set.copyOf(starter.exercises().values());
@@ -73,6 +79,24 @@ public final class LabClasses {
       }
     }
 
+    if (isAlone) {
+      withheld.addAll(ids);
+    } else {
+      graft(mine, reference, starter);
+    }
+    for (DesignedClass type : starter.designed()) {
+      if (isOwn(type)) {
+        designed.add(type);
+        type.stubOut(mine, stubs(type));
+      } else if (!isAlone) {
+        designed.add(type);
+        type.useReference(mine, reference);
+      }
+    }
+    completed.addAll(mine);
+  }
+
+  private void graft(ClassSet mine, ClassSet reference, StarterMethods starter) {
     var graft = new ReferenceGraft(mine, reference, starter);
     graft.addMissingMethods();
     starter
@@ -83,15 +107,6 @@ public final class LabClasses {
             graft.replace(method);
           }
         });
-    for (DesignedClass type : starter.designed()) {
-      designed.add(type);
-      if (isOwn(type)) {
-        type.stubOut(mine, stubs(type));
-      } else {
-        type.useReference(mine, reference);
-      }
-    }
-    completed.addAll(mine);
   }
 
   private boolean isOwn(DesignedClass type) {
@@ -112,11 +127,18 @@ public final class LabClasses {
     own.values().removeAll(notStarted);
     var reference = new HashMap<>(exercises);
     reference.values().retainAll(notStarted);
+    var awaited = new HashMap<>(reference);
+    awaited.values().retainAll(withheld);
+    designed.forEach(type -> awaited.keySet().removeAll(type.events().keySet()));
+    reference.values().removeAll(withheld);
     var missing = new HashMap<>(reference);
     missing.values().retainAll(extensions);
     designed.forEach(type -> missing.keySet().removeAll(type.events().keySet()));
     reference.keySet().removeAll(missing.keySet());
     var notes = new ArrayList<String>();
+    if (!awaited.isEmpty()) {
+      notes.add("Not started: " + ids(awaited) + " (the lab stops if it needs one)");
+    }
     if (!missing.isEmpty()) {
       notes.add(
           "Missing: " + ids(missing) + " (not started; the reference cannot extend your code)");

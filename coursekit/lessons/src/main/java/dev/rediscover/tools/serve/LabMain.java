@@ -43,7 +43,7 @@ public final class LabMain {
     if (REPORTED.add(placeholder)) {
       System.err.println(
           "Not written yet: exercise " + placeholder.exercise() + ": " + placeholder.what());
-      System.err.println("A lab runs your code for every exercise that you have started.");
+      System.err.println("The lab waits for your code of that exercise.");
     }
   }
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,13 +17,15 @@ import org.jspecify.annotations.NullMarked;
 /// @param states the written exercises
 /// @param ownMethods the exercise of each method that keeps the learner's code
 /// @param choices whose version of each [DesignedClass] runs
+/// @param withheld the exercises whose reference a handout lacks
 @NullMarked
 record LayerBanner(
     ServedProgram program,
     List<ServerPart> parts,
     Map<String, ExerciseState> states,
     Map<MemberId, String> ownMethods,
-    List<ClassChoice> choices) {
+    List<ClassChoice> choices,
+    Set<String> withheld) {
   List<String> lines() {
     var lines = new ArrayList<>(List.of("", row("Layer", "Your code", "Reference", "Runs")));
     String previous = "";
@@ -32,7 +35,7 @@ record LayerBanner(
           row(
               layer,
               cell(part, ownMethods::containsValue),
-              cell(part, this::runsReference),
+              cell(part, id -> runsReference(id) && !withheld.contains(id)),
               part.condition()));
       previous = part.layer();
     }
@@ -49,7 +52,11 @@ record LayerBanner(
         "Yours, but not tested since the last edit:",
         inState(ExerciseState.UNTESTED).filter(ownMethods::containsValue));
     note(lines, "Yours, but unfinished:", unfinished());
-    choices.forEach(choice -> choice.note().ifPresent(text -> lines.add(text + ".")));
+    choices.stream()
+        .filter(choice -> choice.isOwn() || !withheld.contains(choice.type().firstExercise()))
+        .forEach(choice -> choice.note().ifPresent(text -> lines.add(text + ".")));
+    note(lines, "Missing until you write them:", awaited());
+    note(lines, "Yours runs, although it failed its tests:", inState(ExerciseState.IRREPLACEABLE));
     note(lines, "Yours failed its tests, so the reference runs:", inState(ExerciseState.FAILED));
     inState(ExerciseState.FAILED)
         .limit(1)
@@ -81,6 +88,12 @@ record LayerBanner(
     return its.isEmpty()
         ? !ownMethods.containsValue(id)
         : !its.stream().allMatch(ClassChoice::isOwn);
+  }
+
+  private Stream<String> awaited() {
+    return withheld.stream()
+        .filter(id -> isUsed(id) && !ownMethods.containsValue(id))
+        .sorted(ExerciseId.IN_ORDER);
   }
 
   private Stream<String> unfinished() {

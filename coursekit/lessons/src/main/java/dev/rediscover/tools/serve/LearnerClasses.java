@@ -1,6 +1,8 @@
 package dev.rediscover.tools.serve;
 
 import dev.rediscover.lessons.course.ExerciseId;
+import dev.rediscover.lessons.course.HandoutLayout;
+import dev.rediscover.lessons.course.Lesson;
 import dev.rediscover.lessons.io.FileBytes;
 import dev.rediscover.lessons.project.ServerError;
 import dev.rediscover.tools.compile.WeekStack;
@@ -8,6 +10,7 @@ import java.io.IOException;
 import java.lang.classfile.constantpool.StringEntry;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 
 /// The classes that go before the reference server on the class path: the learner's weeks, with the
 /// reference's methods in place of each unfinished exercise. A [DesignedClass] is chosen as a
-/// whole.
+/// whole. A handout may have only the starter in place of a week's reference.
 @NullMarked
 public final class LearnerClasses {
   /// The exercises for which `--own-raft` runs the learner's code or nothing, not the reference.
@@ -29,6 +32,7 @@ public final class LearnerClasses {
   private final Map<String, ExerciseState> states = new TreeMap<>(ExerciseId.IN_ORDER);
   private final Map<MemberId, String> ownMethods = new LinkedHashMap<>();
   private final List<ClassChoice> choices = new ArrayList<>();
+  private final Set<String> withheld = new HashSet<>();
   private final List<Mixture> mixtures = new ArrayList<>();
 
   /// Compiles the weeks that have a finished exercise for the server, and ignores the others.
@@ -51,6 +55,12 @@ public final class LearnerClasses {
       Map<String, ExerciseState> written = ExerciseState.of(week);
       written.replaceAll(
           (id, state) -> incompatible.contains(id) ? ExerciseState.INCOMPATIBLE : state);
+      boolean isAlone = HandoutLayout.lacksReference(root, week);
+      if (isAlone) {
+        withheld.addAll(Lesson.read(week).sections().keySet());
+        written.replaceAll(
+            (_, state) -> state == ExerciseState.FAILED ? ExerciseState.IRREPLACEABLE : state);
+      }
       states.putAll(written);
       if (parts.stream()
           .flatMap(part -> part.exercises().stream())
@@ -66,7 +76,7 @@ public final class LearnerClasses {
       StarterMethods starter = StarterMethods.read(root, week, reference);
       add(ClassSet.read(stack.top()), reference, starter);
       // A failure could be due to untested code, which must run as it is.
-      if (ownMethods.values().stream().noneMatch(this::isServedUntested)) {
+      if (!isAlone && ownMethods.values().stream().noneMatch(this::isServedUntested)) {
         var served = new LinkedHashMap<>(starter.graftable().exercises());
         served.values().removeIf(id -> !isServed(id));
         served
@@ -130,7 +140,28 @@ public final class LearnerClasses {
   }
 
   private boolean isFinished(String id) {
-    return states.get(id) == ExerciseState.PASSED || states.get(id) == ExerciseState.UNTESTED;
+    return states.get(id) == ExerciseState.PASSED
+        || states.get(id) == ExerciseState.UNTESTED
+        || states.get(id) == ExerciseState.IRREPLACEABLE;
+  }
+
+  /// Refuses to start if a flag needs an exercise for which there is neither the learner's code nor
+  /// a reference.
+  ///
+  /// @throws ServerError with the exercises to write
+  public void requireCodeFor(List<String> flags) {
+    List<String> awaited =
+        activeParts().stream()
+            .filter(part -> part.isSelectedBy(flags))
+            .flatMap(part -> part.exercises().stream())
+            .filter(id -> withheld.contains(id) && !isFinished(id))
+            .toList();
+    if (!awaited.isEmpty()) {
+      throw new ServerError(
+          "This server waits for your code of "
+              + String.join(", ", awaited)
+              + ".\nThe reference cannot stand in before the class's last release.");
+    }
   }
 
   private boolean isServed(String id) {
@@ -175,6 +206,6 @@ public final class LearnerClasses {
 
   /// Shows whose code runs in each layer.
   public List<String> banner() {
-    return new LayerBanner(program, activeParts(), states, ownMethods, choices).lines();
+    return new LayerBanner(program, activeParts(), states, ownMethods, choices, withheld).lines();
   }
 }

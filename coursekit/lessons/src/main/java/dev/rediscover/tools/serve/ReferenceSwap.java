@@ -41,17 +41,16 @@ public final class ReferenceSwap {
 
   /// The swap for a week's module, unless a handout withholds its reference.
   public static Optional<ReferenceSwap> of(Path root, Path module) {
-    return referenceOf(root, String.valueOf(module.getFileName()))
-        .map(reference -> new ReferenceSwap(root, module, reference));
+    return HandoutLayout.lacksReference(root, module)
+        ? Optional.empty()
+        : Optional.of(new ReferenceSwap(root, module, referenceOf(root, module)));
   }
 
-  private static Optional<ClassSet> referenceOf(Path root, String week) {
-    if (!HandoutLayout.isHandout(root)) {
-      return Optional.of(ClassSet.referenceOf(root.resolve(week)));
-    }
-    return Optional.of(root.resolve("solutions/" + week).resolve(HandoutLayout.COMPILED))
-        .filter(Files::exists)
-        .map(jar -> Unchecked.get(() -> ClassSet.read(jar)));
+  private static ClassSet referenceOf(Path root, Path module) {
+    Path jar = root.resolve("solutions/" + module.getFileName()).resolve(HandoutLayout.COMPILED);
+    return Files.exists(jar)
+        ? Unchecked.get(() -> ClassSet.read(jar))
+        : ClassSet.referenceOf(module);
   }
 
   /// The exercise of each method that the learner writes.

@@ -23,6 +23,11 @@ public record ServerPart(
     return exercises.contains(exercise) && unused.stream().noneMatch(method::isNamedBy);
   }
 
+  /// Whether the condition is `with --flag`, and that flag is among those of a command line.
+  boolean isSelectedBy(List<String> flags) {
+    return flags.stream().anyMatch(flag -> condition.equals("with " + flag.split("=", 2)[0]));
+  }
+
   private static List<String> words(String cell) {
     return cell.isEmpty() ? List.of() : List.of(cell.split(" ", -1));
   }

@@ -296,7 +296,7 @@ final class WatchedWeek {
   }
 
   private String advice(String done) {
-    return ProjectTrack.isStage(done) || HandoutLayout.isHandout(workspace.root())
+    return ProjectTrack.isStage(done) || HandoutLayout.lacksSource(workspace.root())
         ? "Remember to commit it."
         : "Compare with the reference: " + CourseCommand.of("compare", done);
   }

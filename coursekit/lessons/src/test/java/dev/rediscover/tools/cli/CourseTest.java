@@ -141,15 +141,16 @@ class CourseTest {
     FileBytes.write(root.resolve(HandoutLayout.PROPERTIES), "week=2");
     for (String line :
         List.of(
-            "compare 1.1",
-            "test 1.1 --reference",
             "handout out",
             "author",
             "author lint",
             "author tidy",
             "author prove week01",
             "author prediction 1.21 8")) {
-      assertThat(run(1, line)).contains("no source of the reference solution");
+      assertThat(run(1, line)).contains("This is a class's repository");
+    }
+    for (String line : List.of("compare 1.1", "test 1.1 --reference")) {
+      assertThat(run(1, line)).contains("It arrives with the class's last release");
     }
     assertThat(run(1, "reset 3.1")).contains("Week 3 is not in this repository yet");
   }

@@ -4,6 +4,7 @@ import dev.rediscover.lessons.Layout;
 import dev.rediscover.lessons.Told;
 import dev.rediscover.lessons.course.CourseCommand;
 import dev.rediscover.lessons.course.ExerciseId;
+import dev.rediscover.lessons.course.HandoutLayout;
 import dev.rediscover.lessons.course.Hints;
 import dev.rediscover.lessons.course.Lesson;
 import java.nio.file.Files;
@@ -48,7 +49,8 @@ record Signpost(RunResult run, Lesson lesson, String exercise, CheckResult check
     Path reference = run.folder().resolveSibling("solutions").resolve(run.module());
     if (ExerciseId.week(exercise) == 0
         || ExerciseId.isQuestion(exercise)
-        || !Files.exists(reference.resolve("src/main"))) {
+        || !Files.exists(reference.resolve("src/main"))
+        || Files.exists(reference.resolve(HandoutLayout.STAND_IN))) {
       return List.of();
     }
     String command = CourseCommand.of("blame", own()) + CourseCommand.options(layers.flags());

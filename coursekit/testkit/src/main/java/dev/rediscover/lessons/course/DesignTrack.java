@@ -26,7 +26,7 @@ public final class DesignTrack {
     return folder.endsWith(MODULE);
   }
 
-  /// The page of each design, sorted by name. A handout has none.
+  /// The page of each design, sorted by name. A handout has none before its last release.
   public static List<Path> pages(Path root) {
     return ExercisePages.markdownIn(root.resolve(MODULE)).stream()
         .filter(page -> !OTHER_PAGES.contains(String.valueOf(page.getFileName())))

@@ -4,7 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
 
-/// The files of a handout, a student repository that has no solution source. See `docs/handout.md`.
+/// The files of a handout, the student repository of a graded class. See `docs/handout.md`.
 @NullMarked
 public final class HandoutLayout {
   /// Marks a handout. Its keys are `release`, `week`, `cohort`, `url` and `references`.
@@ -23,9 +23,30 @@ public final class HandoutLayout {
   /// A file that is missing from a handout without the finished server.
   public static final String SERVER_POM = "final/pom.xml";
 
+  /// Marks a reference module whose jar holds the compiled starter. The server needs the module's
+  /// classes while its exercises are still open.
+  public static final String STAND_IN = "src/main/starter-only.txt";
+
+  /// What a command says in a handout that lacks the server. `BuildServer` repeats it.
+  public static final String NO_SERVER =
+      "The finished server contains solutions, so it arrives with week 8.";
+
   private HandoutLayout() {}
 
-  /// Whether a repository is a handout that was built with `--references needed`.
+  /// Whether a repository is a handout that has not had its last release.
+  public static boolean lacksSource(Path root) {
+    return isHandout(root) && !Files.exists(root.resolve("solutions/project/pom.xml"));
+  }
+
+  /// Whether a repository is a handout that lacks the reference of a week's module.
+  public static boolean lacksReference(Path root, Path module) {
+    Path reference = root.resolve("solutions").resolve(module.getFileName());
+    return lacksSource(root)
+        && (!Files.exists(reference.resolve(COMPILED))
+            || Files.exists(reference.resolve(STAND_IN)));
+  }
+
+  /// Whether a repository is a handout that does not have the server yet.
   public static boolean lacksServer(Path root) {
     return isHandout(root) && !Files.exists(root.resolve(SERVER_POM));
   }

@@ -46,7 +46,7 @@ public record HuntPack(
     int week = ExerciseId.week(exercise);
     // A module that takes two weeks has the number of its first one.
     for (int first = week; first >= week - 1; first--) {
-      Optional<HuntPack> pack = packed(resource(first));
+      Optional<HuntPack> pack = ofModule(first);
       if (pack.isPresent() && pack.get().wrong.containsKey(exercise)) {
         return pack.get();
       }
@@ -54,8 +54,11 @@ public record HuntPack(
     throw new IllegalStateException("nothing is packed for the hunt of exercise " + exercise);
   }
 
-  private static Optional<HuntPack> packed(String resource) {
-    return FileBytes.resource(HuntPack.class, resource)
+  /// The pack of a module. A handout has it only together with the module's reference.
+  ///
+  /// @param week the first week that the module teaches
+  public static Optional<HuntPack> ofModule(int week) {
+    return FileBytes.resource(HuntPack.class, resource(week))
         .map(bytes -> Unchecked.get(() -> read(new ByteArrayInputStream(bytes))));
   }
 

@@ -14,12 +14,12 @@ public final class ReferenceSources {
 
   /// The reference solution's Java files, or a handout's outlines, by the learner's file.
   public static Map<Path, Path> of(Path root, Path module) {
-    boolean isHandout = HandoutLayout.isHandout(root);
+    boolean hasOutlines = HandoutLayout.lacksSource(root);
     Path solutions =
         root.resolve("solutions")
             .resolve(module.getFileName())
-            .resolve(isHandout ? HandoutLayout.OUTLINES : "src/main");
-    String suffix = isHandout ? HandoutLayout.OUTLINE_SUFFIX : "";
+            .resolve(hasOutlines ? HandoutLayout.OUTLINES : "src/main");
+    String suffix = hasOutlines ? HandoutLayout.OUTLINE_SUFFIX : "";
     var sources = new TreeMap<Path, Path>();
     for (Path file : Fingerprint.files(solutions)) {
       String path = solutions.relativize(file).toString();

@@ -54,22 +54,35 @@ final class CompiledJar {
   /// The jar of a reference solution. It has the starter's predictions and bug hunts, because the
   /// week's tests and labs do not compile without these classes.
   static byte[] of(CourseModule week) {
+    return withStarter(week, QUESTIONS);
+  }
+
+  /// The jar that stands in for a reference solution. All of its classes are the starter's.
+  static byte[] ofStarter(CourseModule week) {
+    return withStarter(week, ".*\\.(class|java)");
+  }
+
+  /// The reference, with the starter's classes at the paths that match.
+  private static byte[] withStarter(CourseModule week, String paths) {
     Map<String, byte[]> entries = built(week.solutionHome());
-    entries.keySet().removeIf(path -> path.matches(QUESTIONS));
+    entries.keySet().removeIf(path -> path.matches(paths));
     Map<String, String> starters = StarterTree.of(week).starterTexts();
-    starters.keySet().removeIf(path -> !path.matches(QUESTIONS));
+    starters.keySet().removeIf(path -> !path.matches(paths));
+    compile("the starter of " + week.name(), starters, week)
+        .forEach((name, bytes) -> entries.put(name.replace('.', '/') + ".class", bytes));
+    return pack(entries);
+  }
+
+  /// Compiles sources against a week's reference, and returns the classes by binary name.
+  static Map<String, byte[]> compile(String title, Map<String, String> sources, CourseModule week) {
     var classPath = new ArrayList<File>(List.of(week.classes().toFile()));
     week.below().forEach(earlier -> classPath.add(earlier.classes().toFile()));
     classPath.addAll(MemoryCompiler.ownClasspath());
-    MemoryCompiler.Compiled questions = new MemoryCompiler().compile(starters, classPath);
-    if (!questions.error().isEmpty()) {
-      throw new IllegalArgumentException(
-          "the starter of " + week.name() + " does not compile:\n" + questions.error());
+    MemoryCompiler.Compiled compiled = new MemoryCompiler().compile(sources, classPath);
+    if (!compiled.error().isEmpty()) {
+      throw new IllegalArgumentException(title + " does not compile:\n" + compiled.error());
     }
-    questions
-        .classes()
-        .forEach((name, bytes) -> entries.put(name.replace('.', '/') + ".class", bytes));
-    return pack(entries);
+    return compiled.classes();
   }
 
   private static Map<String, byte[]> built(Path module) {

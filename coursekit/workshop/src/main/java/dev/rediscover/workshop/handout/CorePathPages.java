@@ -23,7 +23,7 @@ final class CorePathPages {
   private CorePathPages() {}
 
   /// Changes the `Time:` line of each such exercise, its row in the week's introduction, and the
-  /// links between the week's pages.
+  /// links between the week's pages. These also pass over the bug hunts that the handout lacks.
   static void edit(Map<String, String> pages, ClassPoints list) {
     var folders = new TreeSet<String>();
     for (var page : List.copyOf(pages.entrySet())) {
@@ -33,13 +33,13 @@ final class CorePathPages {
       if (!path.startsWith("week") || id.isEmpty() || time.isEmpty()) {
         continue;
       }
+      int slash = path.lastIndexOf('/') + 1;
+      folders.add(path.substring(0, slash));
       String stated = time.get().path();
       boolean isOptional = ExerciseId.isQuestion(id) || list.isOptional(id, !time.get().isCore());
       String own = isOptional ? "optional" : "core";
       if (!own.equals(stated)) {
         pages.put(path, page.getValue().replaceFirst("(?m)^(Time: .*\\()" + stated, "$1" + own));
-        int slash = path.lastIndexOf('/') + 1;
-        folders.add(path.substring(0, slash));
         String link = "(" + path.substring(slash) + ") | ";
         pages.computeIfPresent(
             path.substring(0, slash) + "README.md",

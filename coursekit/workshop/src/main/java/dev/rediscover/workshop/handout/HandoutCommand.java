@@ -85,8 +85,12 @@ public final class HandoutCommand {
             cohort.isEmpty() ? ownCohort : cohort,
             url.isEmpty() ? previous.map(HandoutSettings::url).orElse("") : url,
             references.isEmpty()
-                ? previous.map(HandoutSettings::hasAllReferences).orElse(false)
-                : isAll(references));
+                ? previous.map(HandoutSettings::references).orElse(References.NEEDED)
+                : References.parse(references));
+    if (settings.hasSource() && settings.week() < course.lastWeek()) {
+      throw Refusal.of(
+          "--references source is the last release, so it needs --week %d", course.lastWeek());
+    }
     previous.ifPresent(old -> requireSuccessor(old, settings));
     var points = HandoutPoints.of(course.root(), repository);
     if (!settings.cohort().equals(ownCohort)) {
@@ -94,20 +98,21 @@ public final class HandoutCommand {
     }
 
     Map<String, byte[]> files = HandoutFiles.of(course, settings, points.text());
-    List<String> leaks = new SolutionSearch(course).inFiles(files);
+    List<String> leaks =
+        settings.hasSource() ? List.of() : new SolutionSearch(course).inFiles(files);
     if (!leaks.isEmpty()) {
       throw new IllegalArgumentException(
           "the handout was not written, because it would contain solutions:\n"
               + String.join("\n", leaks));
     }
-    if (!settings.hasAllReferences()) {
-      out.accept("--references all adds the server and all weeks' solutions, which decompile.");
-    }
     points.adopt(out);
+    String contents = settings.weeks() + (settings.hasSource() ? " with all solutions" : "");
+    // This comes first, because a release that ends in a merge conflict exposes the same.
+    new Exposure(course, previous, settings).lines().forEach(out);
     out.accept(
-        repository.release(files, "Release " + settings.weeks())
-            ? "Released " + settings.weeks() + " in " + target + ". Push it to your students."
-            : target + " already has the current version of " + settings.weeks() + ".");
+        repository.release(files, "Release " + contents)
+            ? "Released " + contents + " in " + target + "."
+            : target + " already has the current version of " + contents + ".");
   }
 
   private int week(String option) {
@@ -116,13 +121,6 @@ public final class HandoutCommand {
       throw Refusal.of("week %s: expected a week number from 1 to %d", option, course.lastWeek());
     }
     return week;
-  }
-
-  private static boolean isAll(String references) {
-    if (!references.matches("all|needed")) {
-      throw new IllegalArgumentException("references " + references + ": expected all or needed");
-    }
-    return references.equals("all");
   }
 
   private static void requireSameMinor(Path handout, Release needed, Release own) {
@@ -139,10 +137,11 @@ public final class HandoutCommand {
   }
 
   private static void requireSuccessor(HandoutSettings old, HandoutSettings next) {
-    if (old.hasAllReferences() && !next.hasAllReferences()) {
-      throw new IllegalArgumentException(
-          "the handout already has all references, and they would stay in its history:"
-              + " use a new folder");
+    if (next.references().compareTo(old.references()) < 0) {
+      throw Refusal.of(
+          "the handout already has --references %s, and they would stay in its history:"
+              + " use a new folder",
+          old.references().word());
     }
     if (!old.cohort().equals(next.cohort())) {
       throw Refusal.of(

@@ -5,6 +5,8 @@ import dev.rediscover.grader.course.CourseModule;
 import dev.rediscover.grader.course.StarterTree;
 import dev.rediscover.grader.course.Texts;
 import dev.rediscover.lessons.course.ClassPoints;
+import dev.rediscover.lessons.course.DesignTrack;
+import dev.rediscover.lessons.course.ExerciseId;
 import dev.rediscover.lessons.course.HandoutLayout;
 import dev.rediscover.lessons.course.ProjectTrack;
 import dev.rediscover.lessons.course.SharedRaft;
@@ -19,8 +21,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -41,7 +45,12 @@ final class HandoutFiles {
       vibing-history/action-history.md vibing-history/collaboration-strategy.md
       vibing-history/context-history.md vibing-history/design-mode.md
       vibing-history/explain-this-line.md
-      docs/learner-tools.md docs/syllabus.md docs/upgrading.md
+      docs/learner-tools.md docs/syllabus.md
+      """;
+
+  /// The manual of the server, which arrives with it.
+  private static final String MANUAL =
+      """
       docs/cluster.md docs/commands.md docs/compatibility.md docs/configuration.md
       docs/java-client.md docs/limits.md docs/memory.md docs/monitoring.md docs/performance.md
       docs/persistence.md docs/raft.md docs/raft-clients.md docs/raft-operations.md
@@ -73,6 +82,19 @@ final class HandoutFiles {
   /// The modules that `./serve` needs. They and their dependencies are included compiled.
   private static final List<String> SERVER = List.of("final", "benchmark");
 
+  /// The modules that the last release adds, besides the references of the weeks.
+  private static final List<String> LAST =
+      List.of(
+          "solutions/exercises",
+          "solutions/project",
+          DesignTrack.MODULE,
+          "solutions/system-design");
+
+  /// The files of a module that is included with its source. None of them is hidden or compiled.
+  private static final String SOURCE_FILES =
+      "pom\\.xml|[\\w-]+\\.md"
+          + "|(src|images|proof|python|starter)/(?!__pycache__)([\\w-]+/)*\\w[\\w.-]*";
+
   private static final String MODULE_FILES = "pom\\.xml|README\\.md|images/[\\w-]+\\.svg";
   private static final String WEEK_PAGES =
       "(README|plan|wrap-up|further|protocol|(given|own)-host|p?\\d\\.\\d+-[\\w-]+)\\.md";
@@ -80,7 +102,8 @@ final class HandoutFiles {
       "resources/simplelogger\\.properties|java/dev/rediscover/project/(Main|raft/Raft)\\.java";
 
   private static final String TEMPLATES = "coursekit/workshop/src/main/resources/handout/";
-  private static final Pattern TEST_WEEK = Pattern.compile("@Exercise\\((?:value = )?\"p?(\\d)\\.");
+  private static final Pattern TESTED =
+      Pattern.compile("@Exercise\\((?:value = )?\"(p?(\\d)\\.\\d+)");
 
   private final Course course;
   private final HandoutSettings settings;
@@ -102,8 +125,18 @@ final class HandoutFiles {
     return handout.files;
   }
 
+  /// Whether a path belongs to the server's manual or to the system design track.
+  static boolean isManualOrDesign(String path) {
+    return pathsIn(MANUAL).contains(path) || path.startsWith(DesignTrack.MODULE + "/");
+  }
+
+  private static List<String> pathsIn(String list) {
+    return List.of(list.strip().split("\\s+", -1));
+  }
+
   private void collect() {
-    List.of(FILES.strip().split("\\s+")).forEach(path -> copy(course.root().resolve(path)));
+    pathsIn(FILES + (settings.hasServer() ? MANUAL : ""))
+        .forEach(path -> copy(course.root().resolve(path)));
     FOLDERS.forEach((folder, pattern) -> copy(course.root().resolve(folder), pattern));
     for (String tool : TOOLS) {
       copy(course.root().resolve(tool).resolve("pom.xml"));
@@ -111,14 +144,14 @@ final class HandoutFiles {
     }
     // ./course prepare runs this test.
     copy(course.root().resolve("coursekit/verdict/src/test"), ".*");
-    var modules = new ArrayList<String>(settings.hasAllReferences() ? SERVER : List.of());
+    var modules = new ArrayList<String>(settings.hasServer() ? SERVER : List.of());
     var unreleased = new ArrayList<CourseModule>();
     for (CourseModule module : course.taught()) {
       if (module.firstWeek() <= settings.week()) {
         addExercises(module);
         modules.add(module.name());
-        if (!settings.hasAllReferences() && module.lastWeek() > settings.week()) {
-          files.put(pathOf(Hunts.of(module).file()), HandoutHunts.upTo(settings.week(), module));
+        if (!module.isDrills()) {
+          addQuizAndReference(module);
         }
       } else {
         unreleased.add(module);
@@ -129,24 +162,32 @@ final class HandoutFiles {
     addProject(CourseModule.project(course.root()));
     modules.add(ProjectTrack.MODULE);
     modules.addAll(TOOLS);
+    if (settings.hasSource()) {
+      LAST.forEach(module -> copy(course.root().resolve(module), SOURCE_FILES));
+      modules.addAll(LAST);
+    }
 
     ReactorPom pom = ReactorPom.read(course.root());
     Set<String> included = pom.withDependencies(modules);
     included.stream().filter(each -> !files.containsKey(each + "/pom.xml")).forEach(this::addJar);
     put("pom.xml", pom.forHandout(included, unreleased, template("profile.xml")));
-    addQuiz(included);
+    copy(course.root().resolve(HandoutQuiz.SOURCES), "\\D+\\.java");
     addRepositoryFiles();
   }
 
-  /// A week's questions reveal how its reference behaves, so they arrive together with it.
-  private void addQuiz(Set<String> included) {
-    int last = 0;
-    for (CourseModule module : course.taught()) {
-      if (included.contains(pathOf(module.solutionHome()))) {
-        last = Math.max(last, Math.min(module.lastWeek(), settings.week()));
-      }
+  /// The bug hunts' archive holds the solved classes, and the quiz's generators run them, so both
+  /// arrive with the reference.
+  private void addQuizAndReference(CourseModule module) {
+    if (settings.hasReference(module)) {
+      int last = Math.min(module.lastWeek(), settings.week());
+      copy(course.root().resolve(HandoutQuiz.SOURCES), "\\D+[1-" + last + "]\\.java");
+    } else {
+      files.remove(pathOf(Hunts.of(module).file()));
+      files.putAll(HandoutQuiz.questions(module, settings.week()));
     }
-    copy(course.root().resolve("coursekit/quiz/src/main"), "\\D+[0-" + last + "]?\\.java");
+    if (settings.hasSource()) {
+      copy(module.solutionHome(), SOURCE_FILES);
+    }
   }
 
   /// The starters are generated, because the instructor may have solved those in the course's copy.
@@ -159,7 +200,7 @@ final class HandoutFiles {
     String outlines = pathOf(module.solutionHome()) + "/" + HandoutLayout.OUTLINES + "/";
     tree.sources()
         .forEach((path, source) -> {
-          if (!source.exercises().isEmpty()) {
+          if (!source.exercises().isEmpty() && !settings.hasSource()) {
             put(outlines + path + HandoutLayout.OUTLINE_SUFFIX, Outline.of(source));
           }
         });
@@ -191,9 +232,16 @@ final class HandoutFiles {
     for (int week = 1; week <= settings.week(); week++) {
       copy(module.weekFolder(week), WEEK_PAGES);
     }
+    module
+        .pages()
+        .forEach((id, page) -> {
+          if (isWithheldHunt(id, module)) {
+            files.remove(pathOf(page));
+          }
+        });
     CourseModule.files(module.home().resolve("src/test"))
         .forEach((path, file) -> {
-          boolean isTest = path.endsWith(".java") && isReleased(Texts.read(file));
+          boolean isTest = path.endsWith(".java") && isReleased(Texts.read(file), module);
           if (isTest || path.startsWith("resources/META-INF/services/")) {
             copy(file);
           }
@@ -209,27 +257,37 @@ final class HandoutFiles {
             .collect(Collectors.joining("\n", "", "\n")));
   }
 
-  private boolean isReleased(String test) {
-    return TEST_WEEK
-            .matcher(test)
-            .results()
-            .mapToInt(id -> Integer.parseInt(id.group(1)))
-            .map(week -> week == OptionalStages.NUMBER ? OptionalStages.BASE_WEEK : week)
-            .min()
-            .orElse(0)
-        <= settings.week();
+  private boolean isReleased(String test, CourseModule module) {
+    List<MatchResult> ids = TESTED.matcher(test).results().toList();
+    return ids.isEmpty() || ids.stream().anyMatch(id -> isReleased(id, module));
+  }
+
+  private boolean isReleased(MatchResult id, CourseModule module) {
+    int week = Integer.parseInt(id.group(2));
+    return (week == OptionalStages.NUMBER ? OptionalStages.BASE_WEEK : week) <= settings.week()
+        && !isWithheldHunt(id.group(1), module);
+  }
+
+  private boolean isWithheldHunt(String id, CourseModule module) {
+    return ExerciseId.isHunt(id) && !settings.hasReference(module);
   }
 
   private void addJar(String module) {
     Path home = course.root().resolve(module);
     copy(home.resolve("pom.xml"));
-    files.put(
-        module + "/" + HandoutLayout.COMPILED,
-        course.taught().stream()
-            .filter(week -> week.solutionHome().equals(home))
-            .findFirst()
-            .map(CompiledJar::of)
-            .orElseGet(() -> CompiledJar.of(home)));
+    Optional<CourseModule> week =
+        course.taught().stream().filter(each -> each.solutionHome().equals(home)).findFirst();
+    String jar = module + "/" + HandoutLayout.COMPILED;
+    if (week.isEmpty()) {
+      files.put(jar, CompiledJar.of(home));
+    } else if (settings.hasReference(week.get())) {
+      files.put(jar, CompiledJar.of(week.get()));
+    } else {
+      files.put(jar, CompiledJar.ofStarter(week.get()));
+      put(
+          module + "/" + HandoutLayout.STAND_IN,
+          "compiled.jar holds the starter, because these exercises are still open.\n");
+    }
   }
 
   private void addRepositoryFiles() {
@@ -257,7 +315,7 @@ final class HandoutFiles {
       }
     });
     CorePathPages.edit(pages, points);
-    HandoutPages.edit(pages, files.navigableKeySet(), settings.week()).forEach(this::put);
+    new HandoutPages(course, settings, files.navigableKeySet()).edit(pages).forEach(this::put);
   }
 
   private String template(String name) {

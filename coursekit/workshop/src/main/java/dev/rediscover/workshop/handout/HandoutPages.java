@@ -1,10 +1,9 @@
 package dev.rediscover.workshop.handout;
 
-import dev.rediscover.lessons.course.HandoutLayout;
+import dev.rediscover.grader.course.Course;
 import dev.rediscover.lessons.page.Markdown;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -12,130 +11,69 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/// Edits the Markdown pages for a handout. It removes the passages that reveal a solution or need
-/// its source, and turns links to anything that the handout lacks into plain text.
+/// Edits the Markdown pages for a handout. It resolves their [PageMarks], withholds the design
+/// notes and the code in hints, and turns links to anything that the handout lacks into plain text.
 @NullMarked
 final class HandoutPages {
   private static final String DESIGN_NOTE =
-      "Design notes are not part of this repository, because they describe the solution.\n\n";
-
-  private static final String NO_SERVER =
-      "Skip this step: the finished server is not part of this repository, because it contains"
-          + " the solutions.\n\n";
-
-  /// The headings of the sections that need the solution source or the system design labs.
-  private static final List<String> SOURCE_SECTIONS =
-      List.of("Starting at a later week", "System design labs", "Debugging rounds");
-
-  /// Matches in a sentence, list item or table row that needs the solution source or a design.
-  private static final Pattern NEEDS_SOURCE =
-      Pattern.compile(
-          "course (author|compare|handout|grade|reset p\\d)|--reference"
-              + "|course mock (design|debug)|course lab (xadd-bench|slot-move-speed)"
-              + "|they want the solution|\\]\\([^)]*solutions/"
-              + "|solution modules|`solution-\\.\\.\\.`|reference solution under `solutions`");
-
-  /// This page's rows stay, and lose only their links to the handlers' sources.
-  private static final String COMMANDS = "docs/commands.md";
-
-  /// Matches in a sentence that announces week 7's checkpoint on the server.
-  private static final Pattern NEEDS_SERVER = Pattern.compile("three real processes");
-
-  /// The offers of `blame` in START-HERE.md. It needs the reference of the student's current week.
-  private static final Pattern OFFERS_BLAME =
-      Pattern.compile("(?m)^  blame .*\n|^.* run the `blame` command.*\n\n");
-
-  /// Matches in a `See it run` section that starts the server, or reuses an earlier page's.
-  private static final Pattern RUNS_SERVER =
-      Pattern.compile("course serve|\\.md#see-it-run|#local-playground");
-
-  private static final Pattern RUNS_LAB = Pattern.compile("course lab (?!connect)");
-
-  /// A command line whose lab runs on the student's code instead.
-  private static final Pattern LAB_ON_REFERENCE =
-      Pattern.compile("(?m)^((?:\\$ )?\\./course lab) --reference");
+      "This note describes the solution, so it arrives with the class's last release.\n\n";
 
   /// A link, or inline code that is skipped because it may look like one.
   private static final Pattern LINK =
       Pattern.compile("(?s)```.*?```|`[^`\n]*`|!?\\[((?:[^\\[\\]]|\\[[^]]*])*)]\\(([^)\\s]+)\\)");
 
+  private final Course course;
+  private final HandoutSettings settings;
   private final NavigableSet<String> paths;
   private final Map<String, Set<String>> anchors = new HashMap<>();
 
-  private HandoutPages(NavigableSet<String> paths) {
+  /// @param paths all files of the handout
+  HandoutPages(Course course, HandoutSettings settings, NavigableSet<String> paths) {
+    this.course = course;
+    this.settings = settings;
     this.paths = paths;
   }
 
   /// The edited pages by path.
-  ///
-  /// @param paths all files of the handout
-  /// @param week the last released week
-  static Map<String, String> edit(Map<String, String> pages, NavigableSet<String> paths, int week) {
-    var editor = new HandoutPages(paths);
+  Map<String, String> edit(Map<String, String> pages) {
     var edited = new TreeMap<String, String>();
     pages.forEach((path, text) -> {
-      String page = path.startsWith("vibing-history/") ? upTo(week, text) : text;
-      if (!path.equals(COMMANDS)) {
-        page = withoutSolutions(page);
+      String page = marksOf(path).resolve(text.replace("\r\n", "\n"));
+      if (path.startsWith("vibing-history/")) {
+        page =
+            section("Week [" + (settings.week() + 1) + "-9]:[^\n]*").matcher(page).replaceAll("");
       }
-      if (!paths.contains(HandoutLayout.SERVER_POM)) {
-        page = withoutServer(page);
+      if (!settings.hasSource()) {
+        page = section("Design note").matcher(page).replaceAll("$1" + DESIGN_NOTE);
+        page = HandoutHints.withoutCode(page);
       }
-      edited.put(path, page);
-      editor.anchors.put(path, Markdown.read(page).anchors());
+      edited.put(path, page.stripTrailing() + "\n");
+      anchors.put(path, Markdown.read(page).anchors());
     });
-    edited.replaceAll(editor::withoutDeadLinks);
+    edited.replaceAll(this::withoutDeadLinks);
     return edited;
   }
 
-  /// Removes the sections `## Week N` of the later weeks.
-  private static String upTo(int week, String page) {
-    return section("Week [" + (week + 1) + "-9]:[^\n]*").matcher(page).replaceAll("");
-  }
-
-  /// Removes the sections that need the server. Elsewhere, its own message suffices.
-  private static String withoutServer(String page) {
-    String labs = "`./course lab` lists the programs that run your code without it.\n\n";
-    String text = without(NEEDS_SERVER, section("Run your own Raft").matcher(page).replaceAll(""));
-    text = OFFERS_BLAME.matcher(text).replaceAll("");
-    text =
-        section("(?:On your server|See it run)")
-            .matcher(text)
-            .replaceAll(session -> needsServer(session) ? "$1" + NO_SERVER + labs : "$0");
-    return section("(?:1\\. Run the finished server|4\\. Run your own Redis)")
-        .matcher(text)
-        .replaceAll("$1" + NO_SERVER)
-        .replace("you run the server that the course builds, see", "you see")
-        .replaceAll("(?m)^(See it run: )`\\./course serve`.*\n\n", "$1" + NO_SERVER)
-        .replaceAll("(?m)^\\| `\\./(?:course )?serve` \\|.*\n", "");
-  }
-
-  private static boolean needsServer(MatchResult session) {
-    return session.group(1).contains("On your server")
-        || (RUNS_SERVER.matcher(session.group()).find()
-            && !RUNS_LAB.matcher(session.group()).find());
-  }
-
-  private static String withoutSolutions(String original) {
-    String page = section("Design note").matcher(original).replaceAll("$1" + DESIGN_NOTE);
-    for (String heading : SOURCE_SECTIONS) {
-      page = section(Pattern.quote(heading)).matcher(page).replaceAll("");
-    }
-    page = HandoutHints.withoutCode(page);
-    return without(NEEDS_SOURCE, LAB_ON_REFERENCE.matcher(page).replaceAll("$1"));
-  }
-
-  /// Removes each sentence, list item and table row in which the pattern matches.
-  private static String without(Pattern unwanted, String page) {
-    return page.lines()
-            .flatMap(line -> lineWithout(unwanted, line))
-            .collect(Collectors.joining("\n"))
-            .stripTrailing()
-        + "\n";
+  /// A week's page needs the reference of its own module, and any other page that of every week.
+  private PageMarks marksOf(String path) {
+    boolean hasReference =
+        course.taught().stream()
+            .filter(module -> !module.isDrills())
+            .filter(module -> !path.startsWith("week") || path.startsWith(module.name() + "/"))
+            .allMatch(settings::hasReference);
+    return new PageMarks(
+        path,
+        Map.of(
+            "server",
+            settings.hasServer(),
+            "reference",
+            hasReference,
+            "source",
+            settings.hasSource(),
+            "upstream",
+            false));
   }
 
   /// Matches a section up to the next heading or the navigation line. Group 1 is its heading.
@@ -144,28 +82,23 @@ final class HandoutPages {
     return Pattern.compile("(?ms)^(#{2,3} " + heading + "\n\n).*?(?=" + end + ")");
   }
 
-  private static Stream<String> lineWithout(Pattern unwanted, String line) {
-    if (!unwanted.matcher(line).find()) {
-      return Stream.of(line);
-    }
-    if (line.matches("(\\||-|\\d+\\.) .*")) {
-      return Stream.empty();
-    }
-    return Stream.of(
-        Stream.of(line.split("(?<=[.?]) (?=[A-Z`\\[])"))
-            .filter(sentence -> !unwanted.matcher(sentence).find())
-            .collect(Collectors.joining(" ")));
-  }
-
   private String withoutDeadLinks(String path, String page) {
     return LINK.matcher(page)
-        .replaceAll(
-            link -> Matcher.quoteReplacement(isDead(path, link) ? textOf(link) : link.group()));
+        .replaceAll(link ->
+            Matcher.quoteReplacement(isDead(path, link) ? textOf(path, link) : link.group()));
   }
 
-  private static String textOf(MatchResult link) {
-    boolean isDesign = link.group(2).contains("system-design/");
-    return link.group(1) + (isDesign ? " (only in the full course)" : "");
+  private String textOf(String from, MatchResult link) {
+    String path = pathOf(from, link);
+    boolean isAnnounced = !paths.contains(path) && HandoutFiles.isManualOrDesign(path);
+    return link.group(1) + (isAnnounced ? " (page in a later release)" : "");
+  }
+
+  private static String pathOf(String from, MatchResult link) {
+    String file = link.group(2).split("#", 2)[0];
+    return file.isEmpty()
+        ? from
+        : Path.of(from).resolveSibling(file).normalize().toString().replace('\\', '/');
   }
 
   private boolean isDead(String from, MatchResult link) {
@@ -174,10 +107,7 @@ final class HandoutPages {
       return false;
     }
     String[] parts = target.split("#", 2);
-    String path =
-        parts[0].isEmpty()
-            ? from
-            : Path.of(from).resolveSibling(parts[0]).normalize().toString().replace('\\', '/');
+    String path = pathOf(from, link);
     if (parts.length > 1 && anchors.containsKey(path)) {
       return !anchors.get(path).contains(parts[1]);
     }

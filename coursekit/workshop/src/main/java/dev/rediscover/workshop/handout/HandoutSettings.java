@@ -1,5 +1,6 @@
 package dev.rediscover.workshop.handout;
 
+import dev.rediscover.grader.course.CourseModule;
 import dev.rediscover.grader.course.Release;
 import dev.rediscover.lessons.io.Unchecked;
 import java.io.StringReader;
@@ -13,11 +14,12 @@ import org.jspecify.annotations.NullMarked;
 /// @param week the last released week
 /// @param cohort the name of the cohort, or empty
 /// @param url where students fetch later weeks from, or empty for the repository that they cloned
-/// @param hasAllReferences whether it has the server and the compiled references of all weeks, or
-///     only those that its released weeks build on
 @NullMarked
 record HandoutSettings(
-    Release release, int week, String cohort, String url, boolean hasAllReferences) {
+    Release release, int week, String cohort, String url, References references) {
+  /// The week whose exercises run inside the finished server.
+  private static final int SERVER_WEEK = 8;
+
   static HandoutSettings parse(String text) {
     var values = new Properties();
     Unchecked.run(() -> values.load(new StringReader(text)));
@@ -26,7 +28,7 @@ record HandoutSettings(
         Integer.parseInt(values.getProperty("week", "0").strip()),
         values.getProperty("cohort", ""),
         values.getProperty("url", ""),
-        !values.getProperty("references", "all").strip().equals("needed"));
+        References.parse(values.getProperty("references", "all").strip()));
   }
 
   /// The text of the properties file. `Properties.store` would add the current time.
@@ -38,7 +40,20 @@ record HandoutSettings(
         week,
         cohort,
         url.replace("\\", "\\\\"),
-        hasAllReferences ? "all" : "needed");
+        references.word());
+  }
+
+  boolean hasServer() {
+    return references != References.NEEDED || week >= SERVER_WEEK;
+  }
+
+  boolean hasSource() {
+    return references == References.SOURCE;
+  }
+
+  /// Whether it has a module's reference. By default, that arrives with the next module.
+  boolean hasReference(CourseModule module) {
+    return references != References.NEEDED || module.lastWeek() < week;
   }
 
   /// `week 1` or `weeks 1 to 3`.

@@ -1,2 +1,2 @@
-/// Builds the handout, a student repository without solution source. See `docs/handout.md`.
+/// Builds the handout, the student repository of a graded class. See `docs/handout.md`.
 package dev.rediscover.workshop.handout;

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +33,7 @@ class CorePathPagesTest {
 
   /// The last line of a page, with each link shortened to the first word of its file's name.
   private String links(String prefix) {
-    Map<String, String> edited = HandoutPages.edit(pages, new TreeSet<>(pages.keySet()), 7);
+    Map<String, String> edited = HandoutPagesTest.edit(pages, 7, References.NEEDED);
     String text = new TreeMap<>(edited).ceilingEntry(WEEK + prefix).getValue();
     return text.lines().toList().getLast().replaceAll("\\[[^]]*]\\(([^-)]+)[^)]*\\)", "$1");
   }

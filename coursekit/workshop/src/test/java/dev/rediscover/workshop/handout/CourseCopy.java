@@ -27,7 +27,7 @@ public final class CourseCopy {
         .lines()
         .forEach(paths::add);
     for (String module :
-        ReactorPom.read(ORIGINAL).withDependencies(List.of("final", "benchmark"))) {
+        ReactorPom.read(ORIGINAL).withDependencies(List.of("embedded", "benchmark"))) {
       String classes = module + "/target/classes/";
       CourseModule.files(ORIGINAL.resolve(classes)).keySet().forEach(p -> paths.add(classes + p));
     }

@@ -4,13 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.grader.course.Course;
-import dev.rediscover.grader.course.CourseModule;
 import dev.rediscover.grader.course.Release;
 import dev.rediscover.grader.course.Texts;
 import dev.rediscover.lessons.course.ClassPoints;
 import dev.rediscover.lessons.io.FileBytes;
-import dev.rediscover.lessons.question.HuntPack;
-import dev.rediscover.workshop.hunt.Hunts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,43 +45,25 @@ class HandoutCommandTest {
   }
 
   @Test
-  void byDefault_noCommitHasTheReferenceOfALaterWeek() {
-    assertThat(release("2", "")).containsOnlyOnce("--references all");
-    assertThat(archivesInHistory())
-        .containsExactlyInAnyOrder("week01-cache", "week01.zip", "week02.zip");
-
-    release("3", "");
-    assertThat(archivesInHistory())
-        .containsExactlyInAnyOrder(
-            "week01-cache", "week02-ttl-lru", "week01.zip", "week02.zip", "week03.zip");
-    HuntPack ofWeek3 = releasedHunts();
-    assertThat(ofWeek3.wrong()).containsOnlyKeys("3.31", "3.32", "3.33");
-    assertThat(ofWeek3.right().keySet())
-        .contains("dev.rediscover.persistence.KeyspaceSnapshot")
-        .noneMatch(type -> type.matches(".*\\.(Backlog|FirstCopy|PrimaryProtocol)(\\$.*)?"));
-
-    release("4", "");
-    assertThat(releasedHunts().toBytes())
-        .isEqualTo(Hunts.of(week3(course)).kept().orElseThrow().toBytes());
-  }
-
-  @Test
-  void huntAndLab_runWithoutTheNextWeeksReference() throws Exception {
+  void lab_waitsForTheStudentsCode_andTheQuizNeedsNoReference() throws Exception {
     TestShell.require("mvn");
-    release("3", "");
-    String hunts = "week03-replication/src/main/java/dev/rediscover/hunt/LogHunts.java";
-    Texts.write(handout.resolve(hunts), Texts.read(course.root().resolve("solutions/" + hunts)));
+    release("1", "");
     var student = new TestShell(handout);
 
-    assertThat(student.succeed("./course test 3.31")).containsPattern("3\\.31 .* done");
-    assertThat(student.succeed("./course lab group-commit")).contains("Reference: 3.1");
+    assertThat(student.run("./course lab counter").output())
+        .contains("Not started: 1.1", "needs exercise 1.5")
+        .doesNotContain("Reference:", "\tat ");
+    assertThat(student.succeed("printf '\\n\\n' | ./course quiz week1 --seed 7"))
+        .contains("Reread: week01-cache/week1/1.3-scan-cursor.md", "You answered 0 of 2");
+    assertThat(student.run("./course quiz week1 --students 3 --sheets a.html").output())
+        .startsWith("Sheets for week 1 need its reference");
   }
 
   @Test
   void handoutWithAllReferences_keepsThem() {
-    release("1", "all");
+    assertThat(release("1", "all")).contains("the reference solution of weeks 1 to 8");
 
-    assertThat(release("2", "")).doesNotContain("--references");
+    assertThat(release("2", "")).contains("exposes no further reference");
 
     assertThat(archivesInHistory()).contains("final", "week07-raft");
     assertThat(handout.resolve("final/pom.xml")).exists();
@@ -158,14 +137,6 @@ class HandoutCommandTest {
         .map(path -> path.replace("/src/main/compiled.jar", "").replaceFirst(".*/", ""))
         .distinct()
         .toList();
-  }
-
-  private HuntPack releasedHunts() {
-    return new Hunts(week3(Course.at(handout)), Map.of()).kept().orElseThrow();
-  }
-
-  private static CourseModule week3(Course of) {
-    return of.find("week03").orElseThrow();
   }
 
   private void setVersion(String version) {

@@ -2,11 +2,12 @@ package dev.rediscover.workshop.handout;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rediscover.grader.course.Course;
 import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.grader.course.Release;
 import dev.rediscover.grader.course.Texts;
-import dev.rediscover.lessons.course.HandoutLayout;
 import dev.rediscover.lessons.page.Fold;
 import dev.rediscover.workshop.lesson.HintCheck;
 import java.nio.file.Path;
@@ -23,60 +24,58 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a handout keeps of the course's exercise pages.
 class HandoutPagesTest {
+  private static final Course COURSE = Course.at(Path.of("../.."));
+  private static final PageMarks MARKS = new PageMarks("a.md", Map.of("yes", true, "no", false));
   private static final Map<String, String> pages = new TreeMap<>();
   private static Map<String, String> edited;
 
   private static List<String> starts(String page, String regex) {
     return page.lines()
         .filter(line -> line.matches(regex + ".*"))
-        .map(line -> line.substring(0, Math.min(12, line.length())))
+        .map(line -> line.substring(0, Math.min(11, line.length())))
         .toList();
   }
 
   @BeforeAll
-  static void edit() {
-    for (CourseModule module : Course.at(Path.of("../..")).taught()) {
+  static void editExercisePages() {
+    for (CourseModule module : COURSE.taught()) {
       module.pages().values().forEach(page -> pages.put(module.show(page), Texts.read(page)));
     }
-    edited = HandoutPages.edit(pages, new TreeSet<>(pages.keySet()), 8);
+    edited = edit(pages, 7, References.NEEDED);
   }
 
-  /// A page as it is in a handout that ends with `week`.
-  private static String handedOut(String path, int week, String... otherFiles) {
-    var paths = new TreeSet<>(List.of(otherFiles));
-    paths.add(path);
-    Map<String, String> page = Map.of(path, Texts.read(Path.of("../..", path)));
-    return HandoutPages.edit(page, paths, week).get(path);
+  /// The pages as they are in a handout that has no other files.
+  static Map<String, String> edit(Map<String, String> texts, int week, References references) {
+    var settings = new HandoutSettings(Release.UNRECORDED, week, "", "", references);
+    return new HandoutPages(COURSE, settings, new TreeSet<>(texts.keySet())).edit(texts);
   }
 
-  @Test
-  void checkpointOnTheServer_isKeptOnlyIfTheHandoutHasTheServer() {
-    String path = "week03-replication/week4/wrap-up.md";
-    assertThat(handedOut(path, 8))
-        .contains("./course lab replication run", "Skip this step", "Previous: ")
-        .doesNotContain("./course serve");
-
-    assertThat(handedOut(path, 8, HandoutLayout.SERVER_POM)).contains("$ ./course serve");
+  private static String handedOut(String path, int week, References references) {
+    return edit(Map.of(path, Texts.read(COURSE.root().resolve(path))), week, references).get(path);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"course blame", "`blame` command", "you run the server", "./serve"})
-  void firstPage_offersOnlyWhatTheHandoutHas(String offer) {
-    String path = "START-HERE.md";
-    assertThat(handedOut(path, 1))
-        .contains("  replay    ./course test 1.0", "The board summarizes")
-        .doesNotContain(offer, "under `solutions`");
+  @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
+  void checkpoint_runsALabUntilTheServerArrives(int week) {
+    CourseModule module =
+        COURSE.taught().stream().filter(each -> each.lastWeek() >= week).findFirst().orElseThrow();
+    String path = module.show(module.weekFolder(week).resolve("wrap-up.md"));
 
-    assertThat(handedOut(path, 1, HandoutLayout.SERVER_POM)).contains(offer);
+    assertThat(handedOut(path, week, References.NEEDED).split("\n## Checkpoint\n")[1])
+        .containsPattern(week < 8 ? "\\./course lab (?!connect)" : "serve --raft 3 --finale")
+        .contains("Previous: ");
+    assertThat(handedOut(path, 8, References.NEEDED)).contains("$ ./course serve");
+    assertThat(handedOut(path, week, References.ALL)).contains("$ ./course serve");
   }
 
-  @Test
-  void sessionOfAnExercise_isSkippedOnlyIfItNeedsTheServer() {
-    assertThat(edited.keySet())
-        .filteredOn(path -> edited.get(path).contains("## See it run\n\nSkip this step"))
-        .map(path -> Path.of(path).getFileName().toString().substring(0, 3))
-        .containsExactly("4.2", "4.3", "4.5", "4.7", "6.6", "6.7", "8.6", "8.7", "8.8");
-    assertThat(edited.values()).noneMatch(page -> page.contains("See it run: `./course serve"));
+  @ParameterizedTest
+  @ValueSource(strings = {"the `blame` command", "you run the server", "./serve", "course serve"})
+  void firstPage_offersOnlyWhatTheHandoutHas(String offer) {
+    assertThat(handedOut("START-HERE.md", 1, References.NEEDED))
+        .contains("## 1. ", "The board summarizes")
+        .doesNotContain(offer, "under `solutions`", "<!--", "\n\n\n");
+
+    assertThat(handedOut("START-HERE.md", 1, References.ALL)).contains(offer);
   }
 
   @Test
@@ -88,24 +87,44 @@ class HandoutPagesTest {
 
   @Test
   void designMode_hasOnlyTheQuestionsOfReleasedWeeks() {
-    String path = "vibing-history/design-mode.md";
-    assertThat(handedOut(path, 3))
+    assertThat(handedOut("vibing-history/design-mode.md", 3, References.NEEDED))
         .contains("## The steps", "**3a**")
         .doesNotContain("**4a**", "## Week 8", "course reset");
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "week07-raft/week7/README.md",
-        "week07-raft/week7/wrap-up.md",
-        "docs/learner-tools.md"
-      })
-  void ownRaft_isPromisedOnlyIfTheHandoutHasTheServer(String path) {
-    String promise = "--own-raft|three real processes";
-    assertThat(handedOut(path, 8)).doesNotContainPattern(promise);
+  @Test
+  void lastRelease_hasTheDesignNotesAndTheCodeInHints() {
+    String path = "week01-cache/week1/1.3-scan-cursor.md";
+    assertThat(edited.get(path)).contains("(code omitted)", "Design note\n\nThis note describes");
 
-    assertThat(handedOut(path, 8, HandoutLayout.SERVER_POM)).containsPattern(promise);
+    assertThat(handedOut(path, 8, References.SOURCE))
+        .contains("Design note\n\n<details>")
+        .doesNotContain("(code omitted)");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "a<!-- if yes --> b<!-- end -->.; a b.",
+        "a<!-- if no --> b<!-- end -->.; a.",
+        "a <!-- if no -->b<!-- else $1 -->.; a $1.",
+        "a<!-- if yes --> b<!-- if no --> c<!-- end --><!-- else d -->.; a b.",
+        "a<!-- if no --> b<!-- if yes --> c<!-- end --><!-- end -->.; a.",
+        "a//<!-- if no -->//b//<!-- end -->//c; a//c",
+        "a//<!-- if yes -->//b//<!-- else d -->//c; a//b//c",
+        "a//<!-- if no -->//b//<!-- else d -->//c; a//d//c",
+        "| a <!-- line if no --> |/| b <!-- line if yes --> |/; | b |/",
+        "a <!-- end chart -->; a <!-- end chart -->"
+      })
+  void marks_areResolved(String page, String expected) {
+    assertThat(MARKS.resolve(page.replace('/', '\n'))).isEqualTo(expected.replace('/', '\n'));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"<!-- if yes -->", "<!-- end -->", "<!-- if sever -->a<!-- end -->"})
+  void malformedMark_stopsTheRelease(String page) {
+    assertThatThrownBy(() -> MARKS.resolve(page)).hasMessageStartingWith("a.md: ");
   }
 
   @ParameterizedTest

@@ -21,7 +21,7 @@ class HandoutRepositoryTest {
   @TempDir private Path folder;
 
   private boolean release(int week) {
-    var settings = new HandoutSettings(RELEASE, week, "autumn", "C:\\new\\class", true);
+    var settings = new HandoutSettings(RELEASE, week, "autumn", "C:\\new\\class", References.ALL);
     var files = new TreeMap<String, byte[]>();
     files.put(HandoutLayout.PROPERTIES, settings.text().getBytes(StandardCharsets.UTF_8));
     files.put("README.md", ("Week " + week + "\n").getBytes(StandardCharsets.UTF_8));
@@ -43,7 +43,7 @@ class HandoutRepositoryTest {
     assertThat(shell.git("ls-files", "--stage", "course")).startsWith("100755");
     assertThat(folder.resolve("only-in-week-1")).doesNotExist();
     assertThat(new HandoutRepository(folder).settings())
-        .contains(new HandoutSettings(RELEASE, 2, "autumn", "C:\\new\\class", true));
+        .contains(new HandoutSettings(RELEASE, 2, "autumn", "C:\\new\\class", References.ALL));
   }
 
   @Test

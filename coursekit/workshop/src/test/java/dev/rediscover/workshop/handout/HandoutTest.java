@@ -17,7 +17,6 @@ import dev.rediscover.lessons.fixture.RealRedis;
 import dev.rediscover.lessons.source.Marked;
 import dev.rediscover.lessons.source.Starter;
 import dev.rediscover.tools.build.Git;
-import dev.rediscover.workshop.lesson.CommandCheck;
 import dev.rediscover.workshop.lesson.LinkCheck;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
@@ -211,15 +210,12 @@ class HandoutTest {
     for (String page : new TestShell(handout).git("ls-files", "*.md").lines().toList()) {
       assertThat(handout.resolve(page))
           .content(StandardCharsets.UTF_8)
-          .doesNotContain("course author", "Design note\n\n<details>")
-          .doesNotContain("course compare", "course reset p", "course grade", "--reference")
-          .doesNotContain("course mock design", "course mock debug", "course test system-design")
+          .doesNotContain("Design note\n\n<details>")
           .doesNotContainPattern("solutions/\\S*/src");
     }
-    assertThat(CommandCheck.check(handout)).isEmpty();
     assertThat(handout.resolve("week02-ttl-lru/week2/further.md"))
         .content(StandardCharsets.UTF_8)
-        .contains("\n./course lab hit-ratio\n");
+        .contains("\n`./course lab hit-ratio`\n");
     assertThat(handout.resolve("exercises/project/week1/p1.1-ping.md"))
         .content(StandardCharsets.UTF_8)
         .contains("Hint 1", "Next: [p1.2")
@@ -247,7 +243,7 @@ class HandoutTest {
   }
 
   @Test
-  void quizOfAWeekArrivesWithTheWeekAndItsReference() {
+  void quizGeneratorArrivesWithTheWeekAndItsReference() {
     assertThat(quizzesIn("HEAD~2")).isEmpty();
     assertThat(quizzesIn("HEAD~1")).containsExactly("Week1");
     assertThat(quizzesIn("HEAD")).containsExactly("Week1", "Week2", "Week3");
@@ -259,7 +255,7 @@ class HandoutTest {
   }
 
   @Test
-  void quizRunsOnTheReferenceThatIsIncluded_andNamesTheOneThatIsNot() throws Exception {
+  void quizRunsOnTheReferenceThatIsIncluded_andOtherwiseOnStoredQuestions() throws Exception {
     Path clone = folder.resolve("Ann's clone");
     new TestShell(folder).git("clone", "--quiet", handout.toString(), clone.toString());
     var shell = new TestShell(clone);
@@ -274,9 +270,8 @@ class HandoutTest {
     shell.succeed("./course quiz week1 --students 3 --sheets quiz.html");
     assertThat(Texts.read(clone.resolve("quiz.html"))).contains("Sheet 3");
     assertThat(Texts.read(clone.resolve("quiz-key.html"))).containsPattern("Seed \\d{9}");
-    assertThat(shell.run("./course quiz week1 week2").output())
-        .isEqualTo(
-            "The quiz of week 2 needs its reference solution, which is not included here.\n");
+    assertThat(shell.succeed("yes '' | ./course quiz week1 week2"))
+        .contains("Reread: week02-ttl-lru/week2/", "You answered 0 of 4");
     assertThat(shell.run("./course quiz week3").output()).startsWith("Week 3 is not in this");
   }
 
@@ -375,7 +370,8 @@ class HandoutTest {
     "handout, 9, '', '', from 1 to 8",
     "handout, week04, '', '', from 1 to 8",
     "handout, 3, '', needed, would stay in its history",
-    "new, 1, '', none, expected all or needed",
+    "new, 1, '', none, 'expected needed, all or source'",
+    "new, 7, '', source, so it needs --week 8",
     "new, 1, spring-28, '', belongs to cohort autumn-27",
     "course/handout, 1, '', '', inside the course",
     "student, 1, '', '', neither empty nor a handout"
@@ -421,8 +417,8 @@ class HandoutTest {
     assertThat(shell.run(step("Show the board")).status()).as("without a board").isOne();
 
     assertThat(shell.run("./course test week2").output()).contains("Week 2 is not in this");
-    assertThat(shell.run("./serve").output()).contains("The finished server is not part of this");
-    assertThat(shell.run("./course serve").output()).contains("The finished server is not part");
+    assertThat(shell.run("./serve").output()).contains(HandoutLayout.NO_SERVER);
+    assertThat(shell.run("./course serve").output()).contains(HandoutLayout.NO_SERVER);
     assertThat(shell.succeed("./course update")).contains("Updated to the version");
     assertThat(store).hasContent(solved);
 

@@ -45,15 +45,15 @@ class ReleasedHandoutTest {
 
   @ParameterizedTest
   @CsvSource({
-    "1.1.0, 1, true, 1.8.0, 46a29646f",
-    "1.2.0, 1, false, 1.8.0, 46a29646f",
-    "1.3.0, 3, false, 1.8.0, 46a29646f",
-    "1.4.0, 3, false, 1.8.0, 46a29646f",
-    "1.5.0, 3, false, 1.8.0, 46a29646f",
-    "2.0.0, 1, false, 2.0.0, v2.0.0"
+    "1.1.0, 1, ALL, 1.8.0, 46a29646f",
+    "1.2.0, 1, NEEDED, 1.8.0, 46a29646f",
+    "1.3.0, 3, NEEDED, 1.8.0, 46a29646f",
+    "1.4.0, 3, NEEDED, 1.8.0, 46a29646f",
+    "1.5.0, 3, NEEDED, 1.8.0, 46a29646f",
+    "2.0.0, 1, NEEDED, 2.0.0, v2.0.0"
   })
   void isRefused_andNoFileChanges(
-      String release, int week, boolean hasAllReferences, String needed, String revision)
+      String release, int week, References references, String needed, String revision)
       throws Exception {
     Path bundle =
         Path.of("src/test/resources/released", release, "handout.bundle").toAbsolutePath();
@@ -67,7 +67,6 @@ class ReleasedHandoutTest {
     assertThat(CourseCopy.checksums(handout, course.root())).isEqualTo(before);
     assertThat(new HandoutRepository(handout).settings())
         .contains(
-            new HandoutSettings(
-                new Release(needed), week, "autumn-27", "../handout", hasAllReferences));
+            new HandoutSettings(new Release(needed), week, "autumn-27", "../handout", references));
   }
 }

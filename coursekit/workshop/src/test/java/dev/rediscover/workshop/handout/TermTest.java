@@ -127,6 +127,7 @@ class TermTest {
   private void releaseNextWeek() throws Exception {
     at("course", NEXT_WEEK)
         .succeed(manual("handout", "autumn-27 --week 3").replace("--week 3", "--week 4"));
+    at("course", NEXT_WEEK).succeed("git -C ../autumn-27 push");
     // The updater commits this work.
     solve("ann", Set.of("4.0", "4.1"));
   }

@@ -1,11 +1,17 @@
 package dev.rediscover.workshop.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rediscover.grader.course.CourseModule;
+import dev.rediscover.lessons.board.Progress;
+import dev.rediscover.lessons.course.HandoutLayout;
 import dev.rediscover.lessons.io.FileBytes;
+import dev.rediscover.lessons.progress.ExerciseSources;
 import dev.rediscover.tools.serve.BuiltWeeks;
 import dev.rediscover.tools.serve.ClassSet;
 import dev.rediscover.tools.serve.LabClasses;
+import dev.rediscover.tools.serve.LearnerClasses;
 import dev.rediscover.tools.workspace.Workspace;
 import java.lang.classfile.CodeModel;
 import java.lang.classfile.instruction.ConstantInstruction;
@@ -13,6 +19,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -78,6 +85,27 @@ class WeekEightCodeTest {
         .filter(text -> text.startsWith("exercise "))
         .map(text -> text.split("[ :]")[1])
         .toList();
+  }
+
+  @Test
+  void handoutWithoutTheReference_runsFailingCode_andWaitsForMissingCode() throws Exception {
+    var copy = new LearnerCopy(root, LearnerCopy.WEEKS.size(), "8.6"::equals);
+    Path reference = root.resolve("solutions/week07-raft");
+    CourseModule.files(reference.resolve("src/main"))
+        .forEach((path, file) ->
+            FileBytes.write(reference.resolve("outlines/" + path + ".txt"), FileBytes.read(file)));
+    FileBytes.write(root.resolve(HandoutLayout.PROPERTIES), "week=8");
+    String code = ExerciseSources.of(copy.lastWeek()).fingerprint("8.6", "");
+    new Progress(Map.of("8.6", new Progress.Result(false, 0, code))).write(copy.lastWeek());
+
+    LearnerClasses mine = copy.build();
+
+    assertThat(mine.banner())
+        .contains("Yours runs, although it failed its tests: 8.6.")
+        .anyMatch(line -> line.matches("Raft +8\\.6 +- +with --raft"));
+    mine.requireCodeFor(List.of("--raft", "3"));
+    assertThatThrownBy(() -> mine.requireCodeFor(List.of("--raft", "3", "--raft-shards=3")))
+        .hasMessageStartingWith("This server waits for your code of 8.9.");
   }
 
   private ClassSet builtServer(LearnerCopy copy) throws Exception {
