@@ -49,6 +49,24 @@ class SyllabusPageTest {
     assertThat(covered).containsExactlyElementsOf(minutes.keySet());
   }
 
+  /// A module's release exposes the reference of the modules before it.
+  @Test
+  void termReleasesAWeekWhenItBegins_andAModuleAfterThePreviousOneIsDue() {
+    int released = 0;
+    for (MatchResult row :
+        find("^\\| \\d+ \\|[^|]+\\| (\\d)\\.\\d+ to (\\d)\\.\\d+ \\|[^|]+\\| (\\d?) ?\\|", PAGE)) {
+      released = row.group(3).isEmpty() ? released : Integer.parseInt(row.group(3));
+      int week = released;
+      assertThat(Integer.parseInt(row.group(2))).as(row.group()).isEqualTo(week);
+      assertThat(COURSE.taught())
+          .filteredOn(module -> module.firstWeek() <= week && week <= module.lastWeek())
+          .singleElement()
+          .as(row.group())
+          .matches(module -> module.firstWeek() <= Integer.parseInt(row.group(1)));
+    }
+    assertThat(released).isEqualTo(COURSE.lastWeek());
+  }
+
   @Test
   void interviewDaysHaveTheTimesOfTheirDrillsAndStayUnderThreeHours() {
     List<MatchResult> rows = find("^\\| \\d+ \\| (\\[[^|]+) \\| (\\d+) \\|(.*)", PAGE);
