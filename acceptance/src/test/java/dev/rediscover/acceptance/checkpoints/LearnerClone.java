@@ -58,7 +58,9 @@ final class LearnerClone implements AutoCloseable {
   /// The text of a page, with its [ProseSteps].
   String page(int week, String name) throws IOException {
     String path = path(week, name);
-    return ProseSteps.spellOut(path, Files.readString(root.resolve(path)));
+    // A reader does not see the comments, whose commands are for a handout.
+    String page = Files.readString(root.resolve(path)).replaceAll("(?s)<!--.*?-->", "");
+    return ProseSteps.spellOut(path, page);
   }
 
   /// The IDs of a week's core exercises, in order.
