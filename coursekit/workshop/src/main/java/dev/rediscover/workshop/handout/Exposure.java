@@ -32,7 +32,7 @@ record Exposure(Course course, Optional<HandoutSettings> previous, HandoutSettin
     if (next.week() == course.lastWeek()) {
       lines.add("After the last deadline, add everything else with --references source.");
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   private int lastExposedWeek(HandoutSettings settings) {
