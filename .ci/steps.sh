@@ -181,7 +181,7 @@ step instructor-tools grading
 step handout grading
   paths "${paths_of[instructor-tools]}" {START-HERE,GLOSSARY,AGENTS}.md docs book final/src/test/page
   in_checkout
-  tests Handout{,Command}Test TermTest
+  tests Handout{,Command}Test DefaultReleasesTest TermTest
 
 step project-checks grading
   paths "${paths_of[project]}"

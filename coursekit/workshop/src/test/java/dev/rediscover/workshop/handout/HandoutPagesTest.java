@@ -80,7 +80,7 @@ class HandoutPagesTest {
 
   @Test
   void commandReference_keepsItsRowsWithoutTheLinksToSources() {
-    assertThat(handedOut("docs/commands.md", 1))
+    assertThat(handedOut("docs/commands.md", 8, References.NEEDED))
         .containsPattern("(?m)^\\| `SET .* \\| StringCommands \\|$")
         .doesNotContain(".java");
   }
