@@ -34,13 +34,16 @@ final class ClusterPlayground extends Playground {
     for (NodeProcess node : nodes()) {
       awaitAnswer(node);
     }
-    findInterruptedChanges();
+    // A replica can begin to load again at any time.
+    operator.await("the nodes to load their data", this::findInterruptedChanges);
     for (NodeProcess node : nodes()) {
       removed.tell(node);
     }
     List<Integer> members = members().stream().map(NodeProcess::port).toList();
     // The last start may have been cut short before the nodes had met.
-    if (isNew || (members.size() > 1 && operator.allReport(members, "INFO", ALONE))) {
+    boolean areAlone =
+        operator.retry("the nodes to respond", () -> operator.allReport(members, "INFO", ALONE));
+    if (isNew || (members.size() > 1 && areAlone)) {
       new Founding(operator).create(members, options.primaries());
     }
     operator.await("the cluster to serve requests", () -> isServing(members));
@@ -48,7 +51,7 @@ final class ClusterPlayground extends Playground {
   }
 
   /// Completes a removal that has only the deletion left, and recognizes unfinished additions.
-  private void findInterruptedChanges() throws IOException {
+  private boolean findInterruptedChanges() throws IOException {
     boolean isFounded = !operator.allReport(ports(), "INFO", ALONE);
     for (NodeProcess node : nodes()) {
       String info = operator.ask(node.port(), "CLUSTER", "INFO");
@@ -59,6 +62,7 @@ final class ClusterPlayground extends Playground {
         node.membership(Membership.UNFINISHED);
       }
     }
+    return true;
   }
 
   /// The nodes that are neither joining nor leaving.

@@ -34,6 +34,8 @@ abstract class Playground {
   /// By port.
   private final Map<Integer, NodeProcess> nodes = new ConcurrentSkipListMap<>();
 
+  private boolean isEnding;
+
   Playground(PlaygroundOptions options) {
     this.options = options;
     var credentials = new Credentials("", options.setting("requirepass"));
@@ -199,8 +201,11 @@ abstract class Playground {
     }
   }
 
-  /// Kills a node and deletes its data.
-  final void delete(NodeProcess node) throws IOException {
+  /// Kills a node and deletes its data, unless the end of the playground could cut that short.
+  final synchronized void delete(NodeProcess node) throws IOException {
+    if (isEnding) {
+      throw new IOException("the playground is ending");
+    }
     nodes.remove(node.port());
     node.kill();
     Ports.deleteFolder(node.folder());
@@ -208,6 +213,9 @@ abstract class Playground {
 
   /// Shuts all nodes down, at the same time.
   final void end() {
+    synchronized (this) {
+      isEnding = true;
+    }
     nodes().forEach(NodeProcess::end);
     nodes().forEach(NodeProcess::awaitEnd);
   }
