@@ -24,7 +24,7 @@ async function leader(page, old = 'none') {
  * A busy machine can cause an election at any time.
  * @param {string[]} events
  */
-const withoutElections = events => events.filter(line => !/was elected|still believes|is a follower/.test(line));
+const withoutElections = events => events.filter(line => !/was elected|still believes|is a follower|discarded/.test(line));
 
 test('the page tells the truth about a Raft group', () => visitPlayground(async (page, ports) => {
   const [lowest, ...higher] = ports;
@@ -48,12 +48,13 @@ test('the page tells the truth about a Raft group', () => visitPlayground(async 
     await press(page, 'Partition', old);
     await page.getByRole('button', {name: `Write to ${old}`}).click();
     const lost = log(old).locator('.stored').last();
-    const [index, term] = await lost.evaluate(cell => [cell.dataset.index, cell.textContent]);
+    await lost.waitFor();
     const next = await leader(page, old);
     await sees(page, '#detail', '3 of 3 members are running, 2 can reach each other, and 2 are needed');
     await sees(page, '#log', `${next} was elected leader in term`);
     await press(page, 'Write to', next);
     await answers(next, `${next} committed the write, and the counter is 2.`);
+    const [index, term] = await lost.evaluate(cell => [cell.dataset.index, cell.textContent]);
     const rival = log(next).locator(`.applied[data-index="${index}"]`);
     assert.notEqual(await rival.textContent(), term);
     const colour = cell => getComputedStyle(cell).borderColor;

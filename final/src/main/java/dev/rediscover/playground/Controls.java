@@ -142,7 +142,9 @@ final class Controls {
             changes.release();
           }
           var _ =
-              failure == null ? done.complete(null) : done.completeExceptionally(new Refusal(failure));
+              failure == null
+                  ? done.complete(null)
+                  : done.completeExceptionally(new Refusal(failure));
         });
     return done;
   }

@@ -93,8 +93,7 @@ public final class Main {
   }
 
   /// The nodes, and what to type next.
-  private static void show(
-      PlaygroundOptions options, ClusterModel model, boolean isNew, int page) {
+  private static void show(PlaygroundOptions options, ClusterModel model, boolean isNew, int page) {
     List<NodeState> nodes = model.nodes().stream().sorted(comparingInt(NodeState::port)).toList();
     List<NodeLine> lines = nodes.stream().filter(model::isMember).map(NodeState::line).toList();
     String them = options.agrees() ? "Raft group" : "cluster";
@@ -114,7 +113,8 @@ public final class Main {
     for (NodeState node : nodes) {
       if (!model.isMember(node)) {
         String name = node.line().name();
-        text.append(String.format(Locale.ROOT, "  %-15s  no member: add or remove it on the page%n", name));
+        text.append(
+            String.format(Locale.ROOT, "  %-15s  no member: add or remove it on the page%n", name));
       }
     }
     String password = options.setting("requirepass").isEmpty() ? "" : " -a <password>";

@@ -47,7 +47,8 @@ final class NodeProcess {
   /// @param flags its settings, but for port and folder
   /// @param isSlow whether it has a very long election timeout until it is first killed
   /// @param onFailure is told why the process has failed on its own
-  NodeProcess(int port, Path folder, List<String> flags, boolean isSlow, Consumer<String> onFailure) {
+  NodeProcess(
+      int port, Path folder, List<String> flags, boolean isSlow, Consumer<String> onFailure) {
     this.onFailure = onFailure;
     this.isSlow = isSlow;
     this.port = port;

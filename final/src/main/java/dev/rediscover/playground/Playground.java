@@ -122,7 +122,10 @@ abstract class Playground {
     Ports.taken(node.port(), options)
         .ifPresent(port -> {
           throw new Refusal(
-              node.port() + " cannot start, because port " + port + " is in use by another process.");
+              node.port()
+                  + " cannot start, because port "
+                  + port
+                  + " is in use by another process.");
         });
   }
 

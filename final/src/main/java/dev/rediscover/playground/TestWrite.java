@@ -22,8 +22,10 @@ record TestWrite(String outcome, String message) {
     return switch (failure) {
       case ErrorReply _ when reply.startsWith("MOVED ") ->
           refused(
-              port + " wrote nothing, and redirected the client to "
-                  + reply.substring(reply.lastIndexOf(':') + 1) + ".");
+              port
+                  + " wrote nothing, and redirected the client to "
+                  + reply.substring(reply.lastIndexOf(':') + 1)
+                  + ".");
       case ErrorReply _ when reply.startsWith("CLUSTERDOWN ") ->
           refused(port + " refused the write, because it believes: “" + reply + "”.");
       case ErrorReply _ -> refused(port + " refused the write: “" + reply + "”.");

@@ -62,7 +62,8 @@ record ClusterView(ClusterModel model, String fields, String ring) {
     fields.put("label", model.label(node));
     fields.put("shard", narration.shards().get(node.id()));
     fields.put("fault", model.fault(node));
-    fields.put("refuses", Optional.ofNullable(node.current()).map(Belief::refusesClients).orElse(null));
+    fields.put(
+        "refuses", Optional.ofNullable(node.current()).map(Belief::refusesClients).orElse(null));
     fields.put("belief", model.outdatedBelief(node));
     fields.put("role", node.leads() ? "primary" : "replica");
     fields.put("of", node.follows());
@@ -85,7 +86,8 @@ record ClusterView(ClusterModel model, String fields, String ring) {
     MemberLog newest = narration.newestLogs().get(node.group());
     fields.put("terms", log.map(MemberLog::starts).orElse(null));
     fields.put(
-        "safe", newest == null ? null : log.map(own -> own.committedAccordingTo(newest)).orElse(null));
+        "safe",
+        newest == null ? null : log.map(own -> own.committedAccordingTo(newest)).orElse(null));
     return fields;
   }
 
@@ -128,7 +130,8 @@ record ClusterView(ClusterModel model, String fields, String ring) {
     if (belief == null || newest == null || model.leads(node) || !model.isMember(node)) {
       return null;
     }
-    return Math.max(0, newest.committed() - Objects.requireNonNullElse(belief.report().offset(), -1L));
+    return Math.max(
+        0, newest.committed() - Objects.requireNonNullElse(belief.report().offset(), -1L));
   }
 
   String json() {

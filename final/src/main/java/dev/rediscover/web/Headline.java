@@ -105,8 +105,10 @@ record Headline(String title, String detail, boolean isDown) {
     if (!lost.isEmpty()) {
       String faults = model.faults(faulty(model));
       if (lost.stream().allMatch(node -> node.status().isLoading())) {
-        String wait = Words.count(slotCount(model, lost), "slot") + " are not served meanwhile.";
-        return refusing.size() == serving.size() ? down(DOWN, faults + ". " + wait) : up(faults, wait);
+        String wait = "No node serves " + Words.count(slotCount(model, lost), "slot") + " now.";
+        return refusing.size() == serving.size()
+            ? down(DOWN, faults + ". " + wait)
+            : up(faults, wait);
       }
       return refusing.size() == serving.size()
           ? down(DOWN, faults + ". " + failover(model, lost, true))

@@ -27,7 +27,9 @@ public record Quorum(List<NodeState> members, boolean isCommitted) {
     return new Quorum(
         group.stream()
             .filter(node ->
-                newest.map(report -> report.raftMembers().contains(node.line().name())).orElse(true))
+                newest
+                    .map(report -> report.raftMembers().contains(node.line().name()))
+                    .orElse(true))
             .toList(),
         newest.map(NodeReport::isRaftConfigCommitted).orElse(false));
   }
@@ -37,7 +39,8 @@ public record Quorum(List<NodeState> members, boolean isCommitted) {
   }
 
   public Quorum without(List<Integer> ports) {
-    return new Quorum(members.stream().filter(node -> !ports.contains(node.port())).toList(), false);
+    return new Quorum(
+        members.stream().filter(node -> !ports.contains(node.port())).toList(), false);
   }
 
   int needed() {
@@ -63,7 +66,8 @@ public record Quorum(List<NodeState> members, boolean isCommitted) {
     int running = running().size();
     int connected = connected().size();
     boolean isAnySlow =
-        members.stream().anyMatch(node -> node.status() == Status.SILENT || node.status().isLoading());
+        members.stream()
+            .anyMatch(node -> node.status() == Status.SILENT || node.status().isLoading());
     String first =
         String.format(
             Locale.ROOT,

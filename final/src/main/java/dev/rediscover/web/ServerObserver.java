@@ -42,7 +42,8 @@ public final class ServerObserver {
   public ClusterModel observe() {
     NodeReport report = own().join();
     List<NodeLine> lines = new ArrayList<>(NodeLine.all(report.nodes()));
-    Mode mode = report.agrees() ? Mode.GROUP : report.isStandalone() ? Mode.STANDALONE : Mode.CLUSTER;
+    Mode mode =
+        report.agrees() ? Mode.GROUP : report.isStandalone() ? Mode.STANDALONE : Mode.CLUSTER;
     if (mode == Mode.STANDALONE) {
       lines.add(NodeLine.alone(report));
     }

@@ -44,7 +44,9 @@ public final class Survey {
       for (Target target : targets) {
         NodeClient client =
             clients.computeIfAbsent(
-                target, _ -> new NodeClient(target.host, target.port, target.credentials).named(clientName));
+                target,
+                _ ->
+                    new NodeClient(target.host, target.port, target.credentials).named(clientName));
         threads.execute(() -> {
           try {
             reports.put(target, client.report());

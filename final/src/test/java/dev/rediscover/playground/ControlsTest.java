@@ -86,7 +86,8 @@ final class ControlsTest {
         .hasMessage("Cannot add a node. Another change is still in progress.");
 
     playground.isDown = true;
-    assertThatThrownBy(first::join).hasRootCauseMessage("The addition was undone. 7000 is stopped.");
+    assertThatThrownBy(first::join)
+        .hasRootCauseMessage("The addition was undone. 7000 is stopped.");
     assertThat(playground.outcomes).containsExactly(false);
     assertThatThrownBy(() -> controls.remove("gone").join())
         .hasMessage("Cannot remove the node. There is no such node.");

@@ -24,7 +24,14 @@ final class LivePlayground implements AutoCloseable {
     }
   }
 
-  record Node(String id, String label, int shard, String fault, String role, Long keys, List<String> flags) {
+  record Node(
+      String id,
+      String label,
+      int shard,
+      String fault,
+      String role,
+      Long keys,
+      List<String> flags) {
     int port() {
       return Integer.parseInt(label);
     }

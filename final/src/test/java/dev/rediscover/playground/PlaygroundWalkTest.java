@@ -83,7 +83,8 @@ final class PlaygroundWalkTest {
     // The replica begins to load its primary's data as soon as it has joined.
     walk.await(
         "it loads, or has loaded",
-        page -> page.node(replica).filter(node -> node.fault() != null || node.keys() > 0).isPresent());
+        page ->
+            page.node(replica).filter(node -> node.fault() != null || node.keys() > 0).isPresent());
     walk.press("stop", replica);
     assertThat(walk.press("remove", replica).error()).isNull();
     walk.awaitEvent(replica + " was removed");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rediscover.lessons.fixture.Poll;
 import dev.rediscover.server.testing.Replies;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -71,13 +72,18 @@ final class WalkData {
   }
 
   private long counter() {
-    String[] reply = {""};
+    List<String> values = new ArrayList<>();
     Poll.until(
         "a node serves the counter",
-        () ->
-            ports.get().stream()
-                .anyMatch(port -> (reply[0] = tryAsk(port, "GET", "page:writes")).startsWith("$")));
-    return reply[0].startsWith("$-1") ? 0 : Long.parseLong(reply[0].split("\r\n", -1)[1]);
+        () -> {
+          ports.get().stream()
+              .map(port -> tryAsk(port, "GET", "page:writes"))
+              .filter(reply -> reply.startsWith("$"))
+              .forEach(values::add);
+          return !values.isEmpty();
+        });
+    String value = values.getFirst();
+    return value.startsWith("$-1") ? 0 : Long.parseLong(value.split("\r\n", -1)[1]);
   }
 
   /// Returns an empty reply if the node closes the connection.

@@ -143,20 +143,22 @@ final class NarrationTest {
   void loadingNode_staysInItsShard() {
     var facts = new Facts(1, false, Membership.MEMBER);
     var ready = NodeReport.of("", "", "a 127.0.0.1:7000@0 myself,master - 0 0 1 connected 0-16383");
-    var loading = NodeReport.of("loading:1\r\ncluster_enabled:1\r\nrun_id:b\r\ntcp_port:7000", "", "");
+    var loading =
+        NodeReport.of("loading:1\r\ncluster_enabled:1\r\nrun_id:b\r\ntcp_port:7000", "", "");
     NodeState node = NodeState.unknown("127.0.0.1", 7000, 0).next(facts, ready);
     for (long pid : List.of(1L, 2L)) {
       node = node.next(new Facts(pid, false, Membership.MEMBER), loading);
       var model = new ClusterModel(Mode.CLUSTER, null, List.of(node), null);
       assertThat(model.ownerId(0)).isEqualTo("a");
       assertThat(Headline.of(model, false).detail())
-          .isEqualTo("7000 is loading data. 16,384 slots are not served meanwhile.");
+          .isEqualTo("7000 is loading data. No node serves 16,384 slots now.");
     }
   }
 
   @Test
   void ownPageOfALoadingClusterNode_isNotThatOfAStandaloneNode() {
-    var loading = NodeReport.of("loading:1\r\ncluster_enabled:1\r\nrun_id:b\r\ntcp_port:7000", "", "");
+    var loading =
+        NodeReport.of("loading:1\r\ncluster_enabled:1\r\nrun_id:b\r\ntcp_port:7000", "", "");
     var observer = new ServerObserver(() -> loading, () -> new NodeClient.Credentials("", ""));
     assertThat(Headline.of(observer.observe(), false).title()).isEqualTo("Starting");
   }

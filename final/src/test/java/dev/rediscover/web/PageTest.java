@@ -39,7 +39,10 @@ final class PageTest {
   /// @param kind of playground, which has three nodes
   private void runTests(String file, String kind, Path folder) {
     List<String> command =
-        ServerBuild.cached().with("-Xmx200m").with("-Drediscover.slowMember=" + kind.equals("--raft")).command(Main.class);
+        ServerBuild.cached()
+            .with("-Xmx200m")
+            .with("-Drediscover.slowMember=" + kind.equals("--raft"))
+            .command(Main.class);
     command.addAll(List.of(kind, "3", "--dir", folder.toString()));
     command.addAll(List.of("--port", "" + FreePorts.series(NODES_MAX, 1)));
     command.addAll(List.of("--admin-port", "" + FreePorts.next()));

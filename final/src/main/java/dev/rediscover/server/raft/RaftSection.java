@@ -28,7 +28,9 @@ record RaftSection(RaftMode group) implements InfoSection {
       RaftConfiguration config = log.division().getRaftConf();
       long configIndex = config.getLogEntryIndex();
       boolean isConfigCommitted =
-          config.getPreviousPeers().isEmpty() && configIndex >= 0 && configIndex <= state.committed();
+          config.getPreviousPeers().isEmpty()
+              && configIndex >= 0
+              && configIndex <= state.committed();
       lines
           .line("raft_leads", group.leads() ? 1 : 0)
           .line("raft_leader", group.leader() == null ? "" : group.leader().address())
