@@ -85,7 +85,7 @@ public record Settings(
     try {
       Object root =
           new Yaml(new Plain(file)).load(InstructorFile.read(file, "save the file as UTF-8"));
-      return of(root == null ? Map.of() : map(root, "the file"));
+      return of(map(root, "the file"));
     } catch (YAMLException e) {
       throw new IllegalArgumentException(file + " isn't YAML: " + e.getMessage(), e);
     } catch (IllegalArgumentException e) {
@@ -93,7 +93,8 @@ public record Settings(
     }
   }
 
-  /// Leaves times as they are written: YAML's own take one without a zone for UTC.
+  /// Leaves times and names as they are written. YAML takes a time without a zone for UTC, the
+  /// exercise 2.10 for 2.1, and the ID 012345 for an octal number.
   private static final class Plain extends SafeConstructor {
     private final Path file;
 
@@ -109,6 +110,13 @@ public record Settings(
     protected void processDuplicateKeys(MappingNode node, boolean forceStringKeys) {
       var seen = new TreeSet<String>();
       for (NodeTuple entry : node.getValue()) {
+        if (entry.getKeyNode() instanceof ScalarNode key && !key.getTag().equals(Tag.MERGE)) {
+          key.setTag(Tag.STR);
+          if (key.getValue().matches("assignment|classroom")
+              && Set.of(Tag.INT, Tag.FLOAT).contains(entry.getValueNode().getTag())) {
+            entry.getValueNode().setTag(Tag.STR);
+          }
+        }
         if (entry.getKeyNode() instanceof ScalarNode key && !seen.add(key.getValue())) {
           System.err.printf(
               Locale.ROOT,
@@ -143,10 +151,14 @@ public record Settings(
             "disk-mb",
             "runs"),
         "limits.");
+    double partial = number(root, "partial", 0);
+    if (partial > 100) {
+      throw Refusal.of("partial is a percentage, at most 100; it is %s", root.get("partial"));
+    }
     return new Settings(
         numbers(root, "points"),
         numbers(root, "weights"),
-        number(root, "partial", 0),
+        partial,
         due.map(ZonedDateTime::toInstant),
         numbers(late, "days"),
         number(late, "free-days", 0),
@@ -225,17 +237,14 @@ public record Settings(
   }
 
   private static Map<String, Object> map(Object value, String where) {
+    if (value == null) {
+      return Map.of();
+    }
     if (!(value instanceof Map<?, ?> map)) {
       throw new IllegalArgumentException(where + " must be a list of `name: value`");
     }
     Map<String, Object> named = new TreeMap<>();
-    map.forEach((key, each) -> {
-      if (key instanceof Double) {
-        throw Refusal.of(
-            "%s: write \"%s\" in quotes, since 2.1 and 2.10 are the same number", where, key);
-      }
-      named.put(String.valueOf(key), each);
-    });
+    map.forEach((key, each) -> named.put(String.valueOf(key), each));
     return named;
   }
 

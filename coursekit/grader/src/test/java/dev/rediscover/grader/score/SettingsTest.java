@@ -74,9 +74,17 @@ class SettingsTest {
         .hasMessageContaining("partial must be a number, 0 or more; it is half");
     assertThatThrownBy(() -> read("due: tomorrow")).hasMessageContaining("a time with its zone");
     assertThatThrownBy(() -> read("a: [")).hasMessageContaining("isn't YAML");
-    assertThatThrownBy(() -> read("points: {2.10: 3}"))
-        .hasMessageContaining("points: write \"2.1\" in quotes");
+    assertThatThrownBy(() -> read("partial: 500")).hasMessageContaining("at most 100");
     assertThat(read("")).isEqualTo(Settings.USUAL);
+    assertThat(read("points:\nlate:\n  # free-days: 1\n")).isEqualTo(Settings.USUAL);
+  }
+
+  @Test
+  void read_namesThatLookLikeNumbers_stayAsWritten() {
+    Settings settings = read("assignment: 1.10\npoints: {2.10: 3}\nlate: {days: {012345: 1}}");
+    assertThat(settings.assignment()).isEqualTo("1.10");
+    assertThat(settings.points()).containsOnlyKeys("2.10");
+    assertThat(settings.lateDays()).containsOnlyKeys("012345");
   }
 
   @Test
