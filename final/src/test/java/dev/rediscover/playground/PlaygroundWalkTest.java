@@ -72,6 +72,7 @@ final class PlaygroundWalkTest {
     assertThat(walk.addNode().error()).isNull();
     assertThat(walk.suspend(stalled)).isTrue();
     walk.awaitFault(stalled, "not responding");
+    walk.await("its peers give up on it", page -> page.node(stalled).orElseThrow().is("fail"));
     walk.settle();
     assertThat(walk.events("\\d+ has joined")).hasSize(1);
   }
