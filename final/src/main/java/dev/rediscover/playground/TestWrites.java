@@ -41,7 +41,7 @@ final class TestWrites {
   TestWrite send(ClusterModel model, NodeState node) {
     int port = node.port();
     try (var client = new NodeClient(Operator.HOST, port, credentials, REPLY_TIMEOUT_MILLIS)) {
-      long counter = Long.parseLong(client.ask("INCR", KEY));
+      long counter = Long.parseLong(client.pipeliningLogin().ask("INCR", KEY));
       // A primary that has been replaced discards its data, whatever the successor's counter is.
       LostWrite lost =
           model

@@ -21,6 +21,7 @@ public final class NodeClient implements AutoCloseable {
   private final Credentials credentials;
   private final int patienceMillis;
   private String name = "";
+  private boolean pipelinesLogin;
   private Socket socket;
   private ReplyReader replies;
 
@@ -69,6 +70,13 @@ public final class NodeClient implements AutoCloseable {
     return this;
   }
 
+  /// Sends the first command without waiting for the reply to the login, which a Raft leader holds
+  /// while it has no majority.
+  public NodeClient pipeliningLogin() {
+    pipelinesLogin = true;
+    return this;
+  }
+
   /// What it says of itself.
   ///
   /// @throws IOException if it can't be reached, does not answer in time, or refuses to
@@ -113,10 +121,17 @@ public final class NodeClient implements AutoCloseable {
 
   private List<RespValue> ask(List<List<String>> commands) throws IOException {
     try {
-      if (socket == null) {
-        connect();
+      if (socket != null) {
+        return exchange(commands);
       }
-      return exchange(commands);
+      connect();
+      List<List<String>> login = login();
+      if (!pipelinesLogin) {
+        exchange(login);
+        return exchange(commands);
+      }
+      List<RespValue> all = exchange(Stream.concat(login.stream(), commands.stream()).toList());
+      return all.subList(login.size(), all.size());
     } catch (IOException | RuntimeException failed) {
       close();
       throw failed instanceof IOException cannot ? cannot : new IOException(failed);
@@ -129,20 +144,19 @@ public final class NodeClient implements AutoCloseable {
     socket.connect(new InetSocketAddress(address.getHostString(), address.getPort()), MILLIS_MAX);
     socket.setSoTimeout(patienceMillis);
     socket.setTcpNoDelay(true);
-    if (!name.isEmpty()) {
-      List<String> hello = new ArrayList<>(List.of("HELLO", "2", "SETNAME", name));
-      if (!credentials.password().isEmpty()) {
-        String user = credentials.user().isEmpty() ? "default" : credentials.user();
-        hello.addAll(List.of("AUTH", user, credentials.password()));
-      }
-      exchange(List.of(hello));
-    } else if (!credentials.password().isEmpty()) {
-      List<String> auth =
-          credentials.user().isEmpty()
-              ? List.of("AUTH", credentials.password())
-              : List.of("AUTH", credentials.user(), credentials.password());
-      exchange(List.of(auth));
+  }
+
+  /// The command that a new connection begins with, if any.
+  private List<List<String>> login() {
+    List<String> auth = new ArrayList<>();
+    if (!credentials.password().isEmpty()) {
+      String user = credentials.user().isEmpty() ? "default" : credentials.user();
+      auth.addAll(List.of("AUTH", user, credentials.password()));
     }
+    if (!name.isEmpty()) {
+      auth.addAll(0, List.of("HELLO", "2", "SETNAME", name));
+    }
+    return auth.isEmpty() ? List.of() : List.of(auth);
   }
 
   private List<RespValue> exchange(List<List<String>> commands) throws IOException {
