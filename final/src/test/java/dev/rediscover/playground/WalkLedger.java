@@ -47,7 +47,7 @@ final class WalkLedger {
 
   private void read(String text) {
     events.add(text);
-    assertThat(text).doesNotStartWith("Could not add");
+    assertThat(text).doesNotContain("could not be completed or undone");
     Matcher event = EVENT.matcher(text);
     if (!event.matches()) {
       return;
