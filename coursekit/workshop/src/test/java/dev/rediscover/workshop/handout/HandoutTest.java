@@ -239,7 +239,7 @@ class HandoutTest {
   @Test
   void readmeEndsItsListOfWeeks() {
     assertThat(new TestShell(handout).git("show", "HEAD:README.md"))
-        .containsPattern("README\\.md\\)\n\nThe \\[project track");
+        .containsPattern("README\\.md\\)\n\nThe class's last release");
   }
 
   @Test
