@@ -1,6 +1,5 @@
 package dev.rediscover.playground;
 
-import dev.rediscover.playground.Change.Outcome;
 import dev.rediscover.web.ClusterModel;
 import dev.rediscover.web.NodeLine;
 import dev.rediscover.web.NodeState;
@@ -20,20 +19,19 @@ import org.jspecify.annotations.Nullable;
 final class ClusterJoin {
   private static final String MARKER = "joining";
 
-  private final ClusterPlayground playground;
+  private final Playground playground;
   private final Operator operator;
   private final NodeProcess node;
   private final SlotMover mover;
   private final String primary;
 
-  /// The node's ID, from the moment at which another node may know it.
   private volatile @Nullable String metId;
 
-  ClusterJoin(ClusterPlayground playground, NodeProcess node) throws IOException {
+  ClusterJoin(Playground playground, NodeProcess node, SlotMover mover) throws IOException {
     this.playground = playground;
     this.operator = playground.operator;
     this.node = node;
-    this.mover = playground.newMover();
+    this.mover = mover;
     this.primary = isMarked(node) ? Files.readString(marker(node.folder())).strip() : "";
   }
 
@@ -95,16 +93,12 @@ final class ClusterJoin {
     node.membership(Membership.MEMBER);
   }
 
-  /// A node that may own slots must stay.
-  ///
-  /// @param isNew whether this is the first attempt
-  Outcome abort(boolean isNew) throws IOException {
-    String change = "The addition of " + node.port();
-    if (!isNew || mover.hasOrdered()) {
-      node.membership(Membership.UNFINISHED);
-      return Outcome.unfinished(change, "Press Finish adding to resume it, or Remove to undo it.");
-    }
-    playground.discard(node, metId);
-    return Outcome.undone(change);
+  boolean mayOwnSlots() {
+    return mover.hasOrdered();
+  }
+
+  /// The node's ID, from the moment at which another node may know it.
+  @Nullable String metId() {
+    return metId;
   }
 }

@@ -65,11 +65,6 @@ final class ClusterPlayground extends Playground {
     return true;
   }
 
-  /// The nodes that are neither joining nor leaving.
-  List<NodeProcess> members() {
-    return nodes().stream().filter(node -> node.facts().membership() == Membership.MEMBER).toList();
-  }
-
   private boolean isServing(List<Integer> ports) throws IOException {
     for (int port : ports) {
       if (!operator.ask(port, "CLUSTER", "INFO").contains("cluster_state:ok")
@@ -122,7 +117,7 @@ final class ClusterPlayground extends Playground {
   }
 
   private Change addition(NodeProcess node, boolean isNew) throws IOException {
-    var join = new ClusterJoin(this, node);
+    var join = new ClusterJoin(this, node, newMover());
     node.membership(Membership.JOINING);
     return new Change(
         now -> {
@@ -131,10 +126,19 @@ final class ClusterPlayground extends Playground {
         },
         join::run,
         join::finish,
-        () -> join.abort(isNew));
+        () -> {
+          String change = "The addition of " + node.port();
+          if (isNew && !join.mayOwnSlots()) {
+            discard(node, join.metId());
+            return Outcome.undone(change);
+          }
+          node.membership(Membership.UNFINISHED);
+          return Outcome.unfinished(
+              change, "Press Finish adding to resume it, or Remove to undo it.");
+        });
   }
 
-  SlotMover newMover() {
+  private SlotMover newMover() {
     return new SlotMover(operator, watch()::latest);
   }
 
@@ -161,7 +165,7 @@ final class ClusterPlayground extends Playground {
   /// Deletes a node that owns no slots, and makes the others forget it.
   ///
   /// @param id null if no other node can know it
-  void discard(NodeProcess node, @Nullable String id) throws IOException {
+  private void discard(NodeProcess node, @Nullable String id) throws IOException {
     if (id != null) {
       removed.add(id);
     }

@@ -87,6 +87,11 @@ abstract class Playground {
     return List.copyOf(nodes.values());
   }
 
+  /// The nodes that are neither joining nor leaving.
+  final List<NodeProcess> members() {
+    return nodes().stream().filter(node -> node.facts().membership() == Membership.MEMBER).toList();
+  }
+
   final List<Integer> ports() {
     return List.copyOf(nodes.keySet());
   }
