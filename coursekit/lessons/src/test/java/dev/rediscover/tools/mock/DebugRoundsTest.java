@@ -208,7 +208,7 @@ class DebugRoundsTest {
     for (String wanted : List.of("debug", "debug,check")) {
       assertThatThrownBy(() -> mock(wanted))
           .isInstanceOf(DeskError.class)
-          .hasMessageContaining("need the project's reference");
+          .hasMessageContaining("arrive with the class's last release");
     }
   }
 }
