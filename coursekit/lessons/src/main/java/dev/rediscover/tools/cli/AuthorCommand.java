@@ -105,7 +105,7 @@ final class AuthorCommand implements Callable<Integer> {
               defaultValue = "HEAD",
               description = "Include the commits since this one, such as main.")
           String since) {
-    context.requireReference("author tidy");
+    context.requireFullCourse("author tidy");
     return Tidy.run(context.catalog().root(), since, new TidySteps(program("tidy")));
   }
 
