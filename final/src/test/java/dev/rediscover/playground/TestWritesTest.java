@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 final class TestWritesTest {
   @Test
   void write_reachesALeaderThatHoldsTheReplyToTheLogin() throws IOException {
-    try (var leader = new ServerSocket(0, 1, InetAddress.getByName(Operator.HOST))) {
+    try (var leader = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       NodeState node = NodeState.unknown(Operator.HOST, leader.getLocalPort(), 0);
       var model = new ClusterModel(ClusterModel.Mode.GROUP, null, List.of(node), null);
       var writes = new TestWrites(new Credentials("", "secret"));
