@@ -51,15 +51,17 @@ test('the focus is neither lost nor on Stop when its button disappears', () => o
   await page.locator('#nodes-title:focus').waitFor();
 }));
 
-test('the indexes of a Raft log fit a small phone', () => open({viewport: {width: 320, height: 640}}, async (page, port) => {
+test('a Raft log fits a small phone, and its terms are legible in every colour', () => open({viewport: {width: 320, height: 640}}, async (page, port) => {
   const {nodes, ...cluster} = port.cluster.view();
   for (const [last, labels] of [[999, 10], [1_234_567, 2]]) {
-    const log = {shard: 0, term: 12, last, committed: last, entries: last, safe: last, terms: [[0, 12]]};
+    const terms = Array.from({length: 10}, (_, i) => [last - 9 + i, i + 3]);
+    const log = {shard: 0, term: 12, last, committed: last, entries: last, safe: last, terms};
     port.cluster.view = () => ({...cluster, agrees: true, nodes: nodes.slice(0, 3).map(node => ({...node, ...log}))});
     port.show();
     await sees(page, '.ruler', last.toLocaleString('en'));
     assert.equal(await page.locator('.ruler .entries span').count(), labels);
     assert.ok(await page.locator('.entries > *').evaluateAll(cells => cells.every(cell => cell.scrollWidth <= cell.clientWidth)));
+    assert.deepEqual(await page.evaluate(faint), []);
   }
 }));
 
