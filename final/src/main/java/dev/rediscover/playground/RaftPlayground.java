@@ -173,10 +173,10 @@ final class RaftPlayground extends Playground {
                 seen.leader().orElseThrow(() -> new IOException("the group has no leader")).port();
             // A leader sends this reply only after a majority has confirmed its leadership.
             var report = NodeReport.of(operator.ask(leader, "INFO", "raft"), "", "");
-            if (!report.isRaftConfigCommitted() || !"1".equals(report.info().get("raft_leads"))) {
+            if (!report.isConfigCommitted() || !"1".equals(report.info().get("raft_leads"))) {
               return false;
             }
-            if (report.raftMembers().contains(address(port)) == isMember) {
+            if (report.groupMembers().contains(address(port)) == isMember) {
               // The page must know it before the node stops being called joining or leaving.
               return seen.isCommitted() && seen.has(port) == isMember;
             }

@@ -48,12 +48,12 @@ public record NodeReport(Map<String, String> info, Map<String, String> cluster, 
   }
 
   /// The addresses in the latest configuration of a Raft member's log.
-  public List<String> raftMembers() {
+  public List<String> groupMembers() {
     return List.of(info.getOrDefault("raft_config_members", "").split(","));
   }
 
   /// Whether that configuration is committed, and no step on the way to another.
-  public boolean isRaftConfigCommitted() {
+  public boolean isConfigCommitted() {
     return "1".equals(info.get("raft_config_committed"));
   }
 

@@ -23,15 +23,15 @@ public record Quorum(List<NodeState> members, boolean isCommitted) {
             .map(Belief::report)
             .max(
                 comparing(MemberLog::of, MemberLog.UP_TO_DATE)
-                    .thenComparing(NodeReport::isRaftConfigCommitted));
+                    .thenComparing(NodeReport::isConfigCommitted));
     return new Quorum(
         group.stream()
             .filter(node ->
                 newest
-                    .map(report -> report.raftMembers().contains(node.line().name()))
+                    .map(report -> report.groupMembers().contains(node.line().name()))
                     .orElse(true))
             .toList(),
-        newest.map(NodeReport::isRaftConfigCommitted).orElse(false));
+        newest.map(NodeReport::isConfigCommitted).orElse(false));
   }
 
   public boolean has(int port) {
