@@ -1,7 +1,6 @@
 package dev.rediscover.playground;
 
 import dev.rediscover.web.ClusterModel;
-import dev.rediscover.web.NodeLine;
 import dev.rediscover.web.NodeState;
 import dev.rediscover.web.NodeState.Membership;
 import java.io.IOException;
@@ -69,7 +68,7 @@ final class ClusterJoin {
             .filter(each -> each.isRunning() && !each.isCut())
             .map(NodeProcess::port)
             .toList();
-    if (NodeLine.all(operator.ask(node.port(), "CLUSTER", "NODES")).size() == 1) {
+    if (operator.view(node.port()).size() == 1) {
       for (int member : members) {
         operator.ask(node.port(), "CLUSTER", "MEET", Operator.HOST, "" + member);
       }

@@ -59,7 +59,7 @@ final class Founding {
 
   private boolean knowEachOther(List<Integer> ports) throws IOException {
     for (int port : ports) {
-      List<NodeLine> lines = NodeLine.all(operator.ask(port, "CLUSTER", "NODES"));
+      List<NodeLine> lines = operator.view(port);
       if (lines.stream().filter(NodeLine::hasAddress).count() < ports.size()) {
         return false;
       }

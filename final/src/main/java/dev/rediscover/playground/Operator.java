@@ -2,6 +2,7 @@ package dev.rediscover.playground;
 
 import dev.rediscover.web.NodeClient;
 import dev.rediscover.web.NodeClient.Credentials;
+import dev.rediscover.web.NodeLine;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +41,11 @@ final class Operator {
     try (NodeClient client = new NodeClient(HOST, port, credentials, ANSWER_MILLIS_MAX)) {
       return client.list(words);
     }
+  }
+
+  /// The node's reply to CLUSTER NODES.
+  List<NodeLine> view(int port) throws IOException {
+    return NodeLine.all(ask(port, "CLUSTER", "NODES"));
   }
 
   /// Something that a node may be unable to do for a while.

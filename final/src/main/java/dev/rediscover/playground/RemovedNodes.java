@@ -52,7 +52,7 @@ final class RemovedNodes {
   }
 
   private boolean forget(int port) throws IOException {
-    List<NodeLine> view = NodeLine.all(operator.ask(port, "CLUSTER", "NODES"));
+    List<NodeLine> view = operator.view(port);
     if (view.stream()
         .anyMatch(line -> line.isMyself() && line.of() != null && ids.contains(line.of()))) {
       // A replica cannot forget its own primary.

@@ -1,7 +1,6 @@
 package dev.rediscover.playground;
 
 import dev.rediscover.web.ClusterModel;
-import dev.rediscover.web.NodeLine;
 import dev.rediscover.web.NodeState;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -48,7 +47,7 @@ final class SlotMover {
     repeat(() -> {
       ClusterModel model = latest.get();
       NodeState to = model.primaryOf(model.find(target.id()).orElse(target));
-      if (view(to.port()).stream().anyMatch(line -> line.isMyself() && line.owns(slot))) {
+      if (operator.view(to.port()).stream().anyMatch(line -> line.isMyself() && line.owns(slot))) {
         return true;
       }
       int from = model.owner(slot).orElseThrow(() -> new IOException("it has no owner")).port();
@@ -72,7 +71,7 @@ final class SlotMover {
   void drain(String id) throws IOException {
     repeat(() -> {
       for (NodeState owner : latest.get().owners()) {
-        if (view(owner.port()).stream()
+        if (operator.view(owner.port()).stream()
             .anyMatch(line -> line.id().equals(id) && !line.slots().isEmpty())) {
           order(owner.port(), "CLUSTER", "REBALANCE", "WEIGHT", id, "0");
           return false;
@@ -80,10 +79,6 @@ final class SlotMover {
       }
       return true;
     });
-  }
-
-  private List<NodeLine> view(int port) throws IOException {
-    return NodeLine.all(operator.ask(port, "CLUSTER", "NODES"));
   }
 
   private void order(int port, String... command) throws IOException {
