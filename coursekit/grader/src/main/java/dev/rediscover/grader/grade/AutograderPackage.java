@@ -56,7 +56,7 @@ public final class AutograderPackage {
     GradeOptions options = Arguments.parse(new GradeOptions(), args);
     try {
       Properties stored = Grade.selection(options);
-      stored.setProperty("cohort", options.cohort());
+      stored.setProperty("cohort", Grade.cohort(options));
       Grade.warnIfGiven("--roster", options.roster, "Gradescope has its own");
       Grade.warnIfGiven("--extensions", options.extensions, "Gradescope has its own");
       Path file = RealPaths.ofOption(options.autograder);

@@ -57,6 +57,7 @@ public final class Grade {
         StoredGrades.describe(report).forEach(System.out::println);
         return;
       }
+      String cohort = cohort(options);
       Path submissions = RealPaths.ofOption(options.submissions);
       ClassRules own = ClassRules.of(course);
       if (own.conflictsWith(report)) {
@@ -78,7 +79,7 @@ public final class Grade {
       }
       SandboxCheck.require(course.root(), options);
       boolean isTerminal = System.console() != null && System.console().isTerminal();
-      var run = assignment.run(course, settings, options.cohort(), report);
+      var run = assignment.run(course, settings, cohort, report);
       run.setClassLists(optionalFile(options.roster), optionalFile(options.extensions));
       List<Grades> grades = run.grade(submissions, options.workers.count(), System.out, isTerminal);
       run.write(grades).forEach(System.out::println);
@@ -100,6 +101,21 @@ public final class Grade {
     } catch (UncheckedIOException e) {
       Refusal.end("Grading stopped, so import nothing: " + GraderFailure.describe(e));
     }
+  }
+
+  /// The clone's cohort. Another one is refused, because the clone has only its own answers.
+  static String cohort(GradeOptions options) {
+    String own = System.getProperty(Arguments.COHORT, "");
+    if (!options.cohort().equals(own)) {
+      throw Refusal.of(
+          """
+          This copy of the course does not have the answers of cohort %s.
+          Grade with the clone that built the handout. If this is the grading image,
+          build it again in that clone.\
+          """,
+          options.cohort());
+    }
+    return own;
   }
 
   /// The file that an option names, if it was given.

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Which release may grade into a report folder.
+/// Which clone may grade into a report folder.
 @Timeout(600)
 class ClassRulesTest {
   private static final ClassRules OWN =
@@ -49,6 +49,19 @@ class ClassRulesTest {
       assertThat(refusal).contains(other, "belongs to 2.1.0", "check out v2.1.0");
     }
     assertThat(CourseCopy.checksums(folder.report())).isEqualTo(before);
+  }
+
+  @Test
+  void cloneWithoutTheNamedCohort_gradesNothing() throws IOException {
+    var folder = new GradingFolder(root);
+    new ToyCourse(folder.course()).build();
+    folder.submit("ann", "Counter", "", "");
+    folder.checkOut("2.1.0");
+
+    var result = folder.command("1", "--submissions=" + folder.submissions(), "--cohort=spring");
+
+    assertThat(result.expect(1)).contains("does not have the answers of cohort spring");
+    assertThat(folder.report().resolve("grades.csv")).doesNotExist();
   }
 
   /// The last one remains if a run is interrupted before it has stored its rules.
