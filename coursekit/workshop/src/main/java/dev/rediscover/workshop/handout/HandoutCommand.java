@@ -151,7 +151,8 @@ public final class HandoutCommand {
     }
     if (next.week() < old.week()) {
       throw Refusal.of(
-          "week %d is already released, and withdrawing it would remove the students' work",
+          "week %d is already released, and withdrawing it would remove the students' work:"
+              + " if no student has it yet, use a new folder",
           old.week());
     }
   }
