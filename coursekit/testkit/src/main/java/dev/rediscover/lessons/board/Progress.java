@@ -65,7 +65,7 @@ public record Progress(
         var result = new Result(passed, Integer.parseInt(words[2]), words[3]);
         if (!RetiredPasses.isRetired(words[0], result.code)) {
           results.put(words[0], result);
-        } else if (passed && RetiredPasses.wasExercise(words[0])) {
+        } else if (passed && RetiredPasses.wasExercise(words[0], result.points)) {
           retired.put(words[0], result);
         }
       }

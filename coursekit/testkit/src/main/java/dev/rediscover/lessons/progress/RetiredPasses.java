@@ -30,9 +30,10 @@ public final class RetiredPasses {
     return SUCCESSORS.getOrDefault(id, List.of());
   }
 
-  /// Whether a retired pass under this ID is that of a whole exercise, and so has points.
-  public static boolean wasExercise(String id) {
-    return !ExerciseId.isStep(id) || id.equals(AddedSteps.FIRST_STEP);
+  /// Whether a retired pass is that of a whole exercise. Release 1.8.0 also had a step 8.5.1,
+  /// which differs from the migrated exercise only in having no points.
+  public static boolean wasExercise(String id, int points) {
+    return !ExerciseId.isStep(id) || (id.equals(AddedSteps.FIRST_STEP) && points > 0);
   }
 
   /// A result's line, marked as retired.

@@ -150,6 +150,14 @@ class ProgressTest {
   }
 
   @Test
+  void stepOfAnEarlierExercise_isNoRetiredPass() {
+    store("progress.txt", "8.3 done 3 own:a:\n8.5.1 done 0 own:b:\n");
+
+    assertThat(ProgressNotes.retired(Progress.read(module)))
+        .contains("retired: you passed the former 8.3");
+  }
+
+  @Test
   void positionAndHintsOfAReusedId_startAgain() throws IOException {
     store("position.txt", "8.4\n");
     store("hints.txt", "8.4\n8.4\n8.31\n");
