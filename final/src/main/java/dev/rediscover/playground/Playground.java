@@ -30,6 +30,7 @@ abstract class Playground {
   private final TestWrites writes;
   private final PlaygroundObserver observer;
   private final ClusterWatch watch;
+  private final PortClaims claims = new PortClaims();
 
   /// By port.
   private final Map<Integer, NodeProcess> nodes = new ConcurrentSkipListMap<>();
@@ -138,9 +139,9 @@ abstract class Playground {
   final List<Integer> choosePorts() throws IOException {
     List<Integer> ports = Ports.known(options.folder());
     if (ports.isEmpty()) {
-      return Ports.free(options.port(), options.nodes(), options);
+      return Ports.free(options.port(), options.nodes(), options, claims);
     }
-    Ports.check(ports, options);
+    Ports.check(ports, options, claims);
     return ports;
   }
 
@@ -186,7 +187,7 @@ abstract class Playground {
   }
 
   final int nextPort() throws IOException {
-    return Ports.free(ports().getLast() + 1, 1, options).getFirst();
+    return Ports.free(ports().getLast() + 1, 1, options, claims).getFirst();
   }
 
   final void awaitAnswer(NodeProcess node) throws IOException {

@@ -35,13 +35,14 @@ final class Ports {
   }
 
   /// So many free ones, from a port on.
-  static List<Integer> free(int from, int count, PlaygroundOptions options) throws IOException {
+  static List<Integer> free(int from, int count, PlaygroundOptions options, PortClaims claims)
+      throws IOException {
     List<Integer> ports = new ArrayList<>();
     for (int port = from; ports.size() < count; port++) {
       if (port > PlaygroundOptions.PORT_MAX) {
         throw new IOException("cannot find " + count + " free ports starting at " + from);
       }
-      if (taken(port, options).isEmpty()) {
+      if (taken(port, options).isEmpty() && options.ports(port).stream().allMatch(claims::claim)) {
         ports.add(port);
       }
     }
@@ -49,12 +50,22 @@ final class Ports {
   }
 
   /// @throws IOException if one of them is taken
-  static void check(List<Integer> ports, PlaygroundOptions options) throws IOException {
+  static void check(List<Integer> ports, PlaygroundOptions options, PortClaims claims)
+      throws IOException {
     for (int port : ports) {
       OptionalInt taken = taken(port, options);
       if (taken.isPresent()) {
         throw new IOException(
             "port " + taken.getAsInt() + " is in use: is this playground already running?");
+      }
+      for (int each : options.ports(port)) {
+        if (!claims.claim(each)) {
+          throw new IOException(
+              "port "
+                  + each
+                  + " belongs to another playground: stop it, or the program on UDP port "
+                  + PortClaims.udpPort(each));
+        }
       }
     }
   }

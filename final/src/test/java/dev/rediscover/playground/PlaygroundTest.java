@@ -29,10 +29,14 @@ class PlaygroundTest {
   private final int firstPort = FreePorts.series(2, 1);
 
   private ServerProcess start() {
+    return start(folder, "--cluster", "2", "--cluster-replicas", "0");
+  }
+
+  private ServerProcess start(Path dir, String... mode) {
     List<String> command = ServerBuild.cached().with("-Xmx128m").command(Main.class);
-    command.addAll(List.of("--cluster", "2", "--cluster-replicas", "0"));
+    command.addAll(List.of(mode));
     command.addAll(List.of("--port", "" + firstPort, "--admin-port", "" + FreePorts.next()));
-    command.addAll(List.of("--dir", folder.toString()));
+    command.addAll(List.of("--dir", dir.toString()));
     return ServerProcess.begin(command);
   }
 
@@ -74,6 +78,22 @@ class PlaygroundTest {
       Poll.until(nodes + " have exited", () -> nodes.stream().noneMatch(ProcessHandle::isAlive));
     } finally {
       nodes.forEach(ProcessHandle::destroyForcibly);
+    }
+  }
+
+  @Test
+  void portOfAStoppedNode_isNotTakenByAnotherPlayground() {
+    try (ServerProcess first = start(folder.resolve("a"), "--raft", "1")) {
+      table(first);
+      List<ProcessHandle> nodes = first.process().children().toList();
+      nodes.forEach(ProcessHandle::destroyForcibly);
+      awaitEnd(nodes);
+
+      try (ServerProcess second = start(folder.resolve("b"), "--raft", "1")) {
+        assertThat(table(second)).contains("127.0.0.1:" + (firstPort + 1));
+        nodes = second.process().children().toList();
+      }
+      awaitEnd(nodes);
     }
   }
 
