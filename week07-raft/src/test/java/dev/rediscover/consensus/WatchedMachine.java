@@ -97,6 +97,9 @@ final class WatchedMachine implements InvocationHandler {
       if (name.equals("reinitialize")) {
         hasInstalledSnapshot = true;
       }
+      if (result instanceof CompletableFuture<?> reply) {
+        var _ = reply.whenComplete((_, failure) -> reportPlaceholder(failure));
+      }
       return result;
     } catch (InvocationTargetException thrown) {
       if (name.equals("getLatestSnapshot") && isLookupRace(thrown.getCause())) {
@@ -108,6 +111,13 @@ final class WatchedMachine implements InvocationHandler {
         return RaftLog.INVALID_LOG_INDEX;
       }
       throw thrown.getCause();
+    }
+  }
+
+  /// A reply may fail for other reasons, such as a lost leadership, and the client then retries.
+  private void reportPlaceholder(Throwable failure) {
+    if (failure != null && failure.getCause() instanceof UnsupportedOperationException unsolved) {
+      onFailure.accept(unsolved);
     }
   }
 
