@@ -151,9 +151,11 @@ final class Terminals implements AutoCloseable {
     program.await(shown, () -> values.matches("…\n" + shown + "…\n", program.output()));
   }
 
+  /// A playground keeps the port of its command line, even if its nodes exchange their roles.
   private RunningCommand running(String port) {
-    assertThat(runningByPort).as("the running programs").containsKey(values.resolve(port));
-    return runningByPort.get(values.resolve(port));
+    String key = runningByPort.containsKey(values.resolve(port)) ? values.resolve(port) : port;
+    assertThat(runningByPort).as("the running programs").containsKey(key);
+    return runningByPort.get(key);
   }
 
   /// Types `kill PORT` or `start PORT`, and waits for the confirmation.
