@@ -12,6 +12,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -81,19 +82,38 @@ class PlaygroundTest {
     }
   }
 
+  private static void kill(List<ProcessHandle> nodes) {
+    nodes.forEach(ProcessHandle::destroyForcibly);
+    awaitEnd(nodes);
+  }
+
   @Test
   void portOfAStoppedNode_isNotTakenByAnotherPlayground() {
     try (ServerProcess first = start(folder.resolve("a"), "--raft", "1")) {
       table(first);
-      List<ProcessHandle> nodes = first.process().children().toList();
-      nodes.forEach(ProcessHandle::destroyForcibly);
-      awaitEnd(nodes);
+      kill(first.process().children().toList());
 
+      List<ProcessHandle> nodes;
       try (ServerProcess second = start(folder.resolve("b"), "--raft", "1")) {
         assertThat(table(second)).contains("127.0.0.1:" + (firstPort + 1));
         nodes = second.process().children().toList();
       }
       awaitEnd(nodes);
+    }
+  }
+
+  @Test
+  void restartOnThePortOfAnotherPlaygroundsStoppedNode_isRefused() throws Exception {
+    Files.createDirectories(folder.resolve("b").resolve("" + firstPort));
+    try (ServerProcess first = start(folder.resolve("a"), "--raft", "1")) {
+      table(first);
+      kill(first.process().children().toList());
+
+      try (ServerProcess second = start(folder.resolve("b"), "--raft", "1")) {
+        second.readUntil(
+            "port " + firstPort + " belongs to another playground", "the start was not refused");
+        assertThat(second.exitCode()).isEqualTo(1);
+      }
     }
   }
 
