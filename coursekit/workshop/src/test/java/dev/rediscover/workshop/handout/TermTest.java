@@ -95,7 +95,7 @@ class TermTest {
     at("", START).git("clone", "--quiet", "--shared", CourseCopy.ORIGINAL.toString(), "course");
     at("", START).git("init", "--quiet", "--bare", "--initial-branch=main", "host.git");
     at("course", START).succeed(manual("grading", "./course handout"));
-    at("course", START).succeed(manual("handout", "remote add").replace("URL", "../host.git"));
+    at("course", START).succeed(manual("handout", "origin URL").replace("URL", "../host.git"));
     at("", START).succeed("for name in ann ben cleo; do git clone -q host.git $name; done");
     // Cleo's repository is created from the template.
     at("cleo", START).succeed("rm -rf .git && git init -q");
