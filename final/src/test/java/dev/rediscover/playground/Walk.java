@@ -29,7 +29,7 @@ final class Walk implements AutoCloseable {
 
   final boolean isRaft;
   private final LivePlayground playground;
-  private final WalkData data = new WalkData(KEYS, () -> List.copyOf(this.ledger.members));
+  private final WalkData data = new WalkData(KEYS, this::portsWithData);
   private final List<String> history = new ArrayList<>();
   private final Map<Integer, ProcessHandle> suspended = new HashMap<>();
   private WalkLedger ledger;
@@ -118,6 +118,11 @@ final class Walk implements AutoCloseable {
   /// The nodes of the latest look, in ascending order.
   List<Integer> ports(Predicate<Node> test) {
     return page.nodes().stream().filter(test).map(Node::port).sorted().toList();
+  }
+
+  /// An unfinished node of a cluster is not a member, but serves the slots that it has received.
+  private List<Integer> portsWithData() {
+    return isRaft ? List.copyOf(ledger.members) : ports(_ -> true);
   }
 
   /// Presses a button in a node's row.
